@@ -13,6 +13,8 @@
 export { clientModel } from "./client-model.ts";
 export { ABORTED, type Client, client } from "./hosts/client.ts";
 export type { ClientOptions, ClientsView, ClientTests, ClientView, Services } from "./options.ts";
+export type { DynamoDbOptions } from "./services/dynamodb/declared-tables.ts";
+export { type DynamoDbView, dynamodb } from "./services/dynamodb/dynamodb.ts";
 export {
   type HttpServiceOptions,
   httpService,
@@ -21,4 +23,5 @@ export {
   methodService,
   type OutgoingReply,
 } from "./services/own-service.ts";
+export { type S3ObjectView, type S3Options, type S3View, s3 } from "./services/s3/s3.ts";
 export type { WorkloadCall } from "./steps/client-steps.ts";

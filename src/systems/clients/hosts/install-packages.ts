@@ -1,7 +1,8 @@
 /** Has npm install the packages of a lock file into the cache. */
 
-import { copyFileSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { writeAtomically } from "../../../base/atomic-write.ts";
 import { buildOnce, digestOfBuildInputs, runTool } from "../../nodes/hosts/process/toolchain.ts";
 
 interface LockFile {
@@ -17,8 +18,8 @@ interface LockFile {
 export function installLockedPackages(lockFile: string): string {
   const lock: LockFile = JSON.parse(readFileSync(lockFile, "utf8"));
   const folder = buildOnce(digestOfBuildInputs("", [], lock), (own) => {
-    writeFileSync(join(own, "package.json"), JSON.stringify(lock.packages[""]));
-    copyFileSync(lockFile, join(own, "package-lock.json"));
+    writeAtomically(join(own, "package.json"), JSON.stringify(lock.packages[""]));
+    writeAtomically(join(own, "package-lock.json"), JSON.stringify(lock));
     const options = ["--ignore-scripts", "--no-audit", "--no-fund", "--no-bin-links", "--legacy-peer-deps"];
     runTool({ command: ["npm", "ci", ...options], folder: own });
   });

@@ -136,9 +136,7 @@ export class ClientStepWriter {
       );
       return [
         ...[...fresh!].flatMap(([name, text]) => (old!.get(name) === text ? [] : `${name} = ${text}`)),
-        ...[...old!].flatMap(([name, text]) =>
-          fresh!.has(name) ? [] : `deletes ${name}, which was ${text}`,
-        ),
+        ...[...old!.keys()].flatMap((name) => (fresh!.has(name) ? [] : `deletes ${name}`)),
       ];
     });
   }

@@ -133,13 +133,14 @@ export class RunningClient {
   }
 
   #deliver(input: ClientInput, answered: OpenRequest | Timer | undefined): void {
-    if (input.kind === "call") return void this.#call(input.operation, input.args);
-    // A client that does not repeat its earlier outcomes may lack the request or timer. The host notices the difference.
-    if (answered === undefined) return;
-    if (answered instanceof Timer) return this.#world.clock.fire(answered);
-    this.#requests.delete(answered);
-    if (input.kind === "reply") answered.receiver.onReply(structuredClone(input.reply));
-    else if (input.kind !== "timer") answered.receiver.onFailure(input.kind);
+    if (input.kind === "call") void this.#call(input.operation, input.args);
+    else if (answered instanceof Timer) this.#world.clock.fire(answered);
+    // A client that does not repeat its earlier outcomes may lack the request. The host notices the difference.
+    else if (answered !== undefined) {
+      this.#requests.delete(answered);
+      if (input.kind === "reply") answered.receiver.onReply(structuredClone(input.reply));
+      else if (input.kind !== "timer") answered.receiver.onFailure(input.kind);
+    }
   }
 
   async #call(name: string, args: readonly unknown[]): Promise<void> {

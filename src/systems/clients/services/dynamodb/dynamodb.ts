@@ -52,6 +52,7 @@ export function dynamodb<TableName extends string>(
     serve,
     errorReply: () => refusalReply(new Refusal("InternalServerError", "Internal server error"), 500),
     conflictReply,
+    isReadOnly: (request) => /Get|^(Query|Scan|Describe)/.test(operationOf(request)),
     mayBeStale,
     view: (state) =>
       mapRecord(state.tables, ({ items }) => items.map(toPlainItem)) as DynamoDbView<TableName>,

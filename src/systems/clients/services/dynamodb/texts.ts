@@ -5,7 +5,8 @@ import { isRecord, type Named, ownValue } from "./records.ts";
 import type { Table } from "./table.ts";
 
 const MAX_VALUE_LENGTH = 40;
-const MAX_CONDITION_LENGTH = 80;
+const MAX_KEY_LENGTH = 20;
+const MAX_CONDITION_LENGTH = 32;
 /** How many parts of a batch or a transaction, or items of a reply, a text names. */
 const MAX_LISTED = 3;
 
@@ -38,10 +39,10 @@ function targetText(request: Named<unknown>, tables: Named<Table>): string {
   const words = [
     TableName,
     typeof IndexName === "string" && `by ${IndexName}`,
-    ...key.map((name) => Object.hasOwn(subject, name) && shorten(keyValueText(subject[name]))),
+    ...key.map((name) => Object.hasOwn(subject, name) && keyValueText(subject[name])),
     names === undefined && isRecord(Item) && itemText(Item),
-    condition && `if ${existenceText(condition, key) ?? condition}`,
-    where.some(Boolean) && `where ${where.filter(Boolean).join(" and ")}`,
+    condition && `if ${existenceText(condition, key) ?? abridged(condition)}`,
+    where.some(Boolean) && `where ${abridged(where.filter(Boolean).join(" and "))}`,
   ];
   return words.filter((word) => typeof word === "string" && word !== "").join(" ");
 }
@@ -56,11 +57,16 @@ function expressionText(request: Named<unknown>, parameter: string): string | un
     if (typeof name === "string") return name;
     return value === undefined ? placeholder : shorten(valueText(value));
   });
-  const shortened = text
+  return text
     .trim()
     .replace(/attribute_not_exists ?\(/g, "absent(")
     .replace(/attribute_exists ?\(/g, "present(");
-  return shorten(shortened, MAX_CONDITION_LENGTH);
+}
+
+/** The beginning of a long condition is enough to know it by, and its line in the code is beside it. */
+function abridged(condition: string): string {
+  if (condition.length <= MAX_CONDITION_LENGTH) return condition;
+  return `${condition.slice(0, MAX_CONDITION_LENGTH).replace(/ \S*$/, "")} …`;
 }
 
 /** `absent` or `present`, if the condition only asks whether the item exists. */
@@ -124,7 +130,7 @@ function valueText(value: unknown): string {
 
 function keyValueText(value: unknown): string {
   const { S } = recordIn(value);
-  return typeof S === "string" ? quoteUnlessPlain(S) : valueText(value);
+  return shorten(typeof S === "string" ? quoteUnlessPlain(S) : valueText(value), MAX_KEY_LENGTH);
 }
 
 const quoteUnlessPlain = (text: string): string =>

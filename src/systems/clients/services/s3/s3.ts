@@ -56,6 +56,7 @@ export function s3(options: S3Options): HttpService<S3State, S3View> {
     errorReply: () => refusal("InternalError"),
     conflictReply: (request) =>
       isConditionalWrite(addressed(request)) ? refusal("ConditionalRequestConflict") : undefined,
+    isReadOnly: ({ method }) => method === "GET" || method === "HEAD",
     view: ({ buckets }) => Object.fromEntries(buckets.map((bucket) => [bucket.name, bucketView(bucket)])),
     requestText: (request) => requestText(addressed(request)),
     replyText: (request, reply) => replyText(addressed(request), reply),
