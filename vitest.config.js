@@ -21,6 +21,7 @@ const STARTING = {
     "src/systems/compiled",
     "src/app/embed",
     "src/systems/nodes",
+    "src/systems/clients",
     "src/base/toolchain",
   ],
 };
@@ -58,7 +59,13 @@ const PARTS = {
     "src/app/cli/test/commands/prove",
     "src/app/embed/test/many-proofs",
   ],
-  libraries: ["models/test/libraries/", "src/systems/nodes/", "src/systems/compiled/", "src/base/toolchain/"],
+  libraries: [
+    "models/test/libraries/",
+    "src/systems/nodes/",
+    "src/systems/clients/",
+    "src/systems/compiled/",
+    "src/base/toolchain/",
+  ],
   models: ["models/", "properties/"],
   commands: ["src/app/cli/", "src/app/runner/", "src/app/embed/", "src/reports/page/", "bench/", "build/"],
   searches: ["src/"],

@@ -171,9 +171,7 @@ function clientSystem(
       // The steps are pure if the clients are deterministic, which each replay tests.
       isPure: true,
       account: (told: Budgets) => account.remarks(told, { operations, failures, requests: bounds.requests }),
-      // Prefer traces with few faults. One that wastes them would suggest that the violation depends on it.
-      cost: (state: object) =>
-        Object.values((state as ClientsDraft).spent ?? {}).reduce((sum, count) => sum + count, 0),
+      cost: (state: object) => traceCostOf(state as ClientsDraft),
     } as never;
   }) as System<unknown>;
   noteForeignCode(fields.now, host, services);
@@ -183,6 +181,12 @@ function clientSystem(
       writer.summarize(read(before as ClientsDraft), label.choice.move as ClientStep),
   });
   return made;
+}
+
+/** Prefers a trace with few faults and delayed replies. One that wastes them would suggest that the violation depends on it. */
+function traceCostOf({ spent = {}, clients }: ClientsDraft): number {
+  const delayed = Object.values(clients).flatMap(({ requests }) => requests.filter(({ reply }) => reply));
+  return Object.values(spent).reduce((sum, count) => sum + count, delayed.length);
 }
 
 /** By client and by the number of its call, both from 0, the calls among which it chooses. */

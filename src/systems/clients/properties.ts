@@ -3,7 +3,6 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Vocabulary } from "../../modelling/model/model.ts";
 import type { Answer, Property } from "../../modelling/model/property.ts";
-import { deepFreeze } from "../../modelling/schema/types/interned.ts";
 import type { Json } from "../nodes/hosts/host.ts";
 import { ABORTED } from "./hosts/client.ts";
 import { type ClientOptions, type ClientsView, type ClientView, requireCalls } from "./options.ts";
@@ -97,7 +96,7 @@ class UserTestRunner {
   #viewOf(state: ClientSystemState): ClientsView {
     const views = this.#services.map(({ name, service }, i) => {
       const part = state.services[i]!;
-      return [name, getOrCreate(this.#ofServices, part, () => deepFreeze(service.view(part.current)))];
+      return [name, getOrCreate(this.#ofServices, part, () => frozen(service.view(part.current)))];
     });
     const clients = state.clients.map((client) =>
       getOrCreate(this.#ofClients, client, () => viewOfClient(client)),
@@ -117,9 +116,16 @@ class UserTestRunner {
 }
 
 const viewOfClient = ({ id, notes, calls, isDown }: ClientState): ClientView =>
-  deepFreeze({
+  frozen({
     id,
     notes,
     calls: calls.map(({ result, ...call }) => ({ ...call, ...result })),
     isDown: isDown === true,
   });
+
+/** Freezes the lists and objects in a view, which all later tests share. Bytes cannot be frozen. */
+function frozen<V>(value: V): V {
+  if (typeof value !== "object" || value === null || ArrayBuffer.isView(value)) return value;
+  for (const part of Object.values(value)) frozen(part);
+  return Object.freeze(value);
+}

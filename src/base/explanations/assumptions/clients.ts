@@ -7,7 +7,7 @@ export const CLIENT_ASSUMPTIONS = {
     contracts: ["clients"],
     summary: "the real services behave like their models",
     sentence:
-      "each service answers as its model does, and a request takes effect at one moment or not at all",
+      "each service answers as its model does, and a request takes effect at one moment or not at all, even a batch, a query or a list",
     example:
       "Your table has a time to live, and DynamoDB deletes the record that makes a payment idempotent. The model never deletes it.",
     remedy:

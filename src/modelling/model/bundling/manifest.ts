@@ -6,7 +6,7 @@ import { join } from "node:path";
 /** As for Node, the file may be absent, or begin with a byte order mark. */
 export function readPackageManifest(
   folder: string,
-): { readonly name?: string; readonly version?: string } | undefined {
+): { readonly name?: string; readonly version?: string; readonly dependencies?: object } | undefined {
   const file = join(folder, "package.json");
   return existsSync(file) ? JSON.parse(new TextDecoder().decode(readFileSync(file))) : undefined;
 }

@@ -372,7 +372,7 @@ export class InternedJsonType<V> extends InternedType<V> {
 }
 
 /** Freezes a plain value deeply. */
-export function deepFreeze<V>(value: V): V {
+function deepFreeze<V>(value: V): V {
   if (!isObject(value) || isHashConsed(value)) return value;
   for (const part of Object.values(value)) deepFreeze(part);
   return Object.freeze(value);

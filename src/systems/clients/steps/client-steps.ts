@@ -247,7 +247,10 @@ export class ClientStepGenerator {
     const steps = this.#failuresOf(request).map(
       (how): ClientStep => ({ ...step, how, after: this.#give(state, client, this.#failure(request, how)) }),
     );
-    const reply = kind === "fails" ? this.#serviceOf(request).conflictReply?.(request.request) : undefined;
+    // The retry of a write that has had its effect meets no conflict: it changes nothing.
+    const service = this.#serviceOf(request);
+    const canConflict = served?.changesState || service.isReadOnly?.(request.request);
+    const reply = kind === "fails" && canConflict ? service.conflictReply?.(request.request) : undefined;
     if (reply === undefined) return steps;
     return [
       ...steps,

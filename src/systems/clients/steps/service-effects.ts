@@ -22,6 +22,7 @@ export interface ServedRequest {
   readonly after: ServiceState;
   readonly reply: ServiceReply;
   readonly readsClock: boolean;
+  readonly changesState: boolean;
 }
 
 /** What the effect of a request depends on, besides the state of its service. */
@@ -75,11 +76,8 @@ export class ServiceEffects {
         const reply = own.serve(copy, request, readClock);
         if (reply === undefined) return null;
         const current = asJson(copy, `the state of ${name}`);
-        return {
-          after: changedTo(before, current, keepsEarlier && own.mayBeStale !== undefined),
-          reply,
-          readsClock,
-        };
+        const after = changedTo(before, current, keepsEarlier && own.mayBeStale !== undefined);
+        return { after, reply, readsClock, changesState: after !== before };
       } catch (error) {
         throw error instanceof UnsupportedRequestError ? new HostError(`${name}: ${error.message}`) : error;
       }
@@ -89,9 +87,15 @@ export class ServiceEffects {
   /** The replies that earlier states give to a read which may be stale, and the current state does not. */
   staleReplies(state: ServiceState, read: AddressedRequest, now: number): ServiceReply[] {
     if (state.earlier.length === 0 || !this.all[read.service]!.service.mayBeStale?.(read.request)) return [];
-    const replies = [state.current, ...state.earlier].map(
-      (current) => this.serve({ current, earlier: [] }, read, { now, keepsEarlier: false })!.reply,
-    );
+    const replies = [state.current, ...state.earlier].flatMap((current) => {
+      try {
+        return this.serve({ current, earlier: [] }, read, { now, keepsEarlier: false })?.reply ?? [];
+      } catch (error) {
+        // The read may name a table that did not exist yet.
+        if (error instanceof HostError) return [];
+        throw error;
+      }
+    });
     return [...new Map(replies.map((reply) => [this.#numbers.of(reply), reply])).values()].slice(1);
   }
 

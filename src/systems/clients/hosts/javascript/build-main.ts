@@ -7,6 +7,7 @@ import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { portableFilesDigest } from "../../../../base/toolchain/source-digest.ts";
 import { WriteError } from "../../../../base/write-error.ts";
 import { explainBundleError } from "../../../../modelling/model/bundling/bundle-module.ts";
+import { readPackageManifest } from "../../../../modelling/model/bundling/manifest.ts";
 import { displayPath } from "../../../../modelling/model/stack.ts";
 import { harnessBundlePath } from "../../../nodes/hosts/javascript/setup.ts";
 import { digestOfBuildInputs } from "../../../nodes/hosts/process/toolchain.ts";
@@ -44,11 +45,7 @@ function versionsBelow(files: readonly string[]): string[] {
   const folders = new Set(files.flatMap((file) => packageFolderOf(file) ?? []));
   const versions = new Set<string>();
   for (const folder of folders) {
-    const {
-      name,
-      version,
-      dependencies = {},
-    } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+    const { name, version, dependencies = {} } = readPackageManifest(folder) ?? {};
     versions.add(`${name}@${version}`);
     for (const needed of Object.keys(dependencies)) folders.add(findPackage(needed, folder) ?? folder);
   }
