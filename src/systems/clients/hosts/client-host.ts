@@ -31,6 +31,8 @@ export interface ClientOutcome {
   /** Absent if it has noted nothing so far. */
   readonly notes?: { readonly [name: string]: Json };
   readonly readsClock?: true;
+  /** Set if only its SDK has run, to try the same request again, and its own code will never learn of that. */
+  readonly isUnnoticed?: true;
   /** Set if a loop has brought it back to the state that it had after this many inputs. */
   readonly backTo?: number;
   /** What would have ended its process, such as an unhandled rejection. It gets no further input. */

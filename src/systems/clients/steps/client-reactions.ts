@@ -3,7 +3,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import type { CallResult, ClientInput, ClientOutcome } from "../hosts/client-host.ts";
-import type { ClientHistories } from "./histories.ts";
+import type { ClientHistories, HistoryEntry } from "./histories.ts";
 import type { ServiceEffects } from "./service-effects.ts";
 import type { AddressedRequest, ClientState, ValueNumbers } from "./state.ts";
 
@@ -15,6 +15,8 @@ export interface ClientReaction {
   readonly readsClock: boolean;
   /** Whether it does nothing but send further requests. Nobody can then tell when it got the input. */
   readonly onlySends: boolean;
+  /** Whether all that happens is that its SDK tries the same request again. */
+  readonly onlyRetries: boolean;
 }
 
 export interface ReactionRules {
@@ -53,9 +55,10 @@ export class ClientReactions {
         ended: undefined,
         readsClock: false,
         onlySends: true,
+        onlyRetries: false,
       };
-    const entry = histories.after(client.history, input, now ?? 0);
-    const { closed = [], timers, ended, notes = {}, readsClock = false, failure } = entry.outcome;
+    const entry = this.#entryAfter(client, input, now ?? 0);
+    const { closed = [], requests, timers, ended, notes = {}, readsClock = false, failure } = entry.outcome;
     const isLeft = ({ id }: { readonly id: number }): boolean => input.kind === "call" || id !== input.id;
     const others = {
       ...client,
@@ -78,6 +81,10 @@ export class ClientReactions {
             ticks: ended ? 0 : ticks,
           }
         : { ...stoppedClient(client), calls, failure };
+    const onlySends =
+      !(timers || ended || readsClock || failure) &&
+      closed.length === 0 &&
+      hasSameJsonText(notes, client.notes);
     return {
       after,
       abandoned: others.requests.flatMap(({ id, service, request, reply }) =>
@@ -85,11 +92,20 @@ export class ClientReactions {
       ),
       ended,
       readsClock,
-      onlySends:
-        !(timers || ended || readsClock || failure) &&
-        closed.length === 0 &&
-        hasSameJsonText(notes, client.notes),
+      onlySends,
+      onlyRetries: onlySends && requests?.length === 1 && requests[0]!.isRetry === true,
     };
+  }
+
+  /**
+   * A client cannot tell the reply to an unnoticed retry from a reply to the first attempt, so both lead to one history. That does not hold
+   * for a reply which the SDK answers with another retry, since it counts those.
+   */
+  #entryAfter({ history }: ClientState, input: ClientInput, now: number): HistoryEntry {
+    const { histories } = this.#rules;
+    const shorter = input.kind === "reply" ? histories.withoutUnnoticedRetries(history, input.id) : history;
+    const entry = histories.after(shorter, input, now);
+    return entry.outcome.isUnnoticed ? histories.after(history, input, now) : entry;
   }
 
   #inputsSinceCall({ history }: ClientState): number {

@@ -236,6 +236,18 @@ export class ClientStepGenerator {
     return chosen.length > 0 ? chosen : [possible[0]!];
   }
 
+  /** An SDK that tries again forgets how the attempt has failed. So of the failures that it hides from the client, one is enough. */
+  #distinctFailuresOf(
+    { clients, now }: ClientSystemState,
+    { client, request }: Omit<ReadyRequest, "served">,
+  ): FailureKind[] {
+    const all = this.#failuresOf(request);
+    const hidden = all.filter(
+      (how) => this.#rules.reactions.to(clients[client]!, this.#failure(request, how), now).onlyRetries,
+    );
+    return all.filter((how) => !hidden.includes(how, 1));
+  }
+
   /** The client learns in each possible way that its request has failed.  @param state has what becomes of the request */
   #fail(
     kind: ClientStepKind,
@@ -244,7 +256,7 @@ export class ClientStepGenerator {
   ): ClientStep[] {
     const { client, request, served } = one;
     const step = { kind, client, request, ...(kind === "lost" && { reply: served!.reply }) };
-    const steps = this.#failuresOf(request).map(
+    const steps = this.#distinctFailuresOf(state, one).map(
       (how): ClientStep => ({ ...step, how, after: this.#give(state, client, this.#failure(request, how)) }),
     );
     // The retry of a write that has had its effect meets no conflict: it changes nothing.

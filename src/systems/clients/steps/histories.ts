@@ -60,6 +60,18 @@ export class ClientHistories {
     return entry;
   }
 
+  /** A history without the failures at its end that the client has not noticed, if they are those of the request with this id. */
+  withoutUnnoticedRetries(name: string, id: number): string {
+    this.#catchUp();
+    const last = this.#entries.get(name);
+    const isSame =
+      last?.outcome.isUnnoticed &&
+      last.input.kind !== "call" &&
+      last.input.id === id &&
+      last.outcome.requests![0]!.id === id;
+    return isSame && !last.outcome.readsClock ? this.withoutUnnoticedRetries(last.before, id) : name;
+  }
+
   /** The history by which a client goes on after an entry: an earlier one if a loop has closed. */
   continuationOf(entry: HistoryEntry): string {
     const { backTo } = entry.outcome;

@@ -5,7 +5,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { cacheFolder } from "../../../base/toolchain/cache.ts";
 import { check } from "../../../index.ts";
 import { root } from "../../../test/fixtures/source-files.ts";
-import { dynamodb, s3 } from "../clients.ts";
+import { type ClientsView, dynamodb, s3 } from "../clients.ts";
 import { installLockedPackages } from "../hosts/install-packages.ts";
 import { checkCode, modelOfCode, verdictOf, writeClientFiles } from "./fixtures/client-checks.ts";
 
@@ -106,4 +106,31 @@ test("the SDK's retry of a conditional write to S3 reports a conflict with itsel
     summary: { cause: "PutObject files/copy if absent, retried" },
     source: { line: 6 },
   });
+});
+
+test("retries that a client cannot notice share a history, and the calls can end as they do without that", async () => {
+  const code = `${DOCUMENTS}
+    export async function run() {
+      const put = db.put({ TableName, Item: { id: "a" }, ConditionExpression: "attribute_not_exists(id)" });
+      const first = await put.then(() => "ok", (error) => error.name);
+      const update = { TableName, Key: { id: "a" }, UpdateExpression: "ADD n :one", ExpressionAttributeValues: { ":one": 1 } };
+      return [first, (await db.update({ ...update, ReturnValues: "ALL_NEW" })).Attributes.n];
+    }`;
+  const search = async (more: string) => {
+    const ends = new Set<string>();
+    const collect = ({ clients, services }: ClientsView): boolean =>
+      Boolean(ends.add(JSON.stringify([clients, services])));
+    const { states } = await checkCode(code + more, {
+      packages,
+      services,
+      clients: 1,
+      faults: { lost: 2, late: 1 },
+      atEnd: { collect },
+    });
+    return { states, ends };
+  };
+  const merged = await search("");
+  const exact = await search("export const count = (reply) => reply.$metadata.attempts;");
+  expect(merged.ends).toEqual(exact.ends);
+  expect(merged.states).toBeLessThan(exact.states);
 });

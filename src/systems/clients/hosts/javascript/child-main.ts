@@ -127,11 +127,14 @@ async function loadCode(): Promise<ClientProcessContext> {
   for (const file of JSON.parse(readFileSync(join(setup.folder, SHARED_FILES_NAME), "utf8"))) load(file);
   await drainMicrotasks();
   const filename = harnessBundlePath(setup);
-  const bundle = runInThisContext(`"use strict";${readFileSync(filename, "utf8")}`, { filename });
+  const code = readFileSync(filename, "utf8");
+  const bundle = runInThisContext(`"use strict";${code}`, { filename });
   return {
     setup,
     locator,
     load,
+    countsAttempts:
+      /\bretryStrategy\b/.test(code) || (code.includes("$metadata") && /\battempts\b/.test(code)),
     tracker: new CodePlaceTracker(setup),
     globals: new GlobalVariableSwitch(),
     evaluate(host) {

@@ -3,6 +3,7 @@
 import { basename } from "node:path";
 import { didYouMean } from "../../../../base/suggestion.ts";
 import { thrownText } from "../../../../modelling/model/thrown.ts";
+import { hasSameJsonText } from "../../../../modelling/schema/plain/same.ts";
 import { drainMicrotasks } from "../../../nodes/hosts/javascript/graph/introspection.ts";
 import type { SourceLocator } from "../../../nodes/hosts/javascript/source-locator.ts";
 import { Timer } from "../../../nodes/hosts/javascript/world/clock.ts";
@@ -32,6 +33,8 @@ export interface ClientProcessContext {
   readonly tracker: CodePlaceTracker;
   readonly globals: GlobalVariableSwitch;
   readonly load: BundleHost["load"];
+  /** Whether the code may ask how many attempts a request has taken. */
+  readonly countsAttempts: boolean;
   /** Evaluates the bundle. */
   evaluate(host: BundleHost): Promise<void>;
 }
@@ -124,6 +127,7 @@ export class RunningClient {
       ...outcome,
       ...(clock.reads > reads && { readsClock: true }),
       ...(backTo && { backTo }),
+      ...(!this.#context.countsAttempts && isOnlyRetry(outcome, answered) && { isUnnoticed: true }),
     });
   }
 
@@ -257,4 +261,14 @@ export class RunningClient {
       return null as never;
     }
   }
+}
+
+function isOnlyRetry(
+  { requests = [], notes: _notes, ...others }: ClientOutcome,
+  answered: OpenRequest | Timer | undefined,
+): boolean {
+  const [retry] = requests;
+  if (answered === undefined || answered instanceof Timer || requests.length !== 1 || !retry!.isRetry)
+    return false;
+  return Object.keys(others).length === 0 && hasSameJsonText(retry!.request, answered.request);
 }
