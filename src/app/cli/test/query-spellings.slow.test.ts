@@ -10,13 +10,17 @@ interface Variation {
   readonly property?: string;
 }
 
-/** Rounds that end with their first vote. The query is on line 15, and further actions are on line 18. */
+/** Rounds that end with their first vote. The query is on line 19, and further actions are on line 22. */
 const rounds = ({ query, fields = ["", ""], actions = "", property = "!s.isBroken" }: Variation): string => `
-import { array, flag, messages, model, range, record, system } from "muchado";
+import { array, flag, list, messages, model, range, record, set, system } from "muchado";
 
 const [round, voter] = [range(0, 3), range(0, 1)];
+const rows = array(2, record({ mark: flag() }));
+const grid = array(2, array(2, flag()));
+const sets = array(2, set(voter));
+const lists = array(2, list(voter, 1));
 const sent = messages({ vote: { round, voter, ${fields[0]} } }, { vote: 8 });
-const state = { round, sent, clock: range(0, 1500), isBroken: flag(), rows: array(2, record({ mark: flag() })) };
+const state = { round, sent, clock: range(0, 1500), isBroken: flag(), rows, grid, sets, lists };
 export default model({ name: "rounds", about: "rounds of votes", bounds: {}, system: () =>
   system(state, ({ action, always }) => ({
     actions: {
@@ -94,21 +98,38 @@ describe("the report of a reduced run", () => {
     [{ query: "s.sent.vote.some((m) => [[0], [1], [2]][m.round][0] === s.round)" }, "its test throws"],
   ] as const)("names the line of a query that reads every message: %j", async (variation, remedy) => {
     const [advice, ...others] = await adviceFor(variation);
-    expect(advice).toMatch(/^rounds.ts:15:\d+ keeps all messages of sent.vote live: /);
+    expect(advice).toMatch(/^rounds.ts:19:\d+ keeps all messages of sent.vote live: /);
     expect(advice).toContain(remedy);
     expect(others).toEqual([]);
   });
 
   test("names such a line without --verbose, and with --reduce all", async () => {
     const { stdout } = await check({ query: LOOP }, "--reduce", "all", "--checkpoint", "kept");
-    expect(stdout).toMatch(/rounds.ts:15:\d+ keeps all messages of sent.vote live/);
+    expect(stdout).toMatch(/rounds.ts:19:\d+ keeps all messages of sent.vote live/);
   });
 
-  test("names an action whose body runs again on plain data", async () => {
-    const actions = "swap: action({}, (s) => { [s.rows[0], s.rows[1]] = [s.rows[1], s.rows[0]]; }),";
+  test.each([
+    "[s.grid[0], s.grid[1]] = [s.grid[1], s.grid[0]];",
+    "const old = s.sets[0]; s.sets[0] = [1]; s.sets[1] = old;",
+    "const old = s.lists[0]; s.lists[0] = [1]; s.lists[1] = old;",
+  ])("names an action whose body runs again on plain data: %s", async (body) => {
+    const actions = `change: action({}, (s) => { ${body} }),`;
     expect(await adviceFor({ query: MATCH, actions })).toEqual([
-      expect.stringMatching(/^rounds.ts:18:\d+ keeps all values live: swap replaces/),
+      expect.stringMatching(/^rounds.ts:22:\d+ keeps all values live: change uses .* after replacing it/),
     ]);
+  });
+
+  test.each([
+    "[s.rows[0], s.rows[1]] = [s.rows[1], s.rows[0]];",
+    "[s.grid[0], s.grid[1]] = [[...s.grid[1]], [...s.grid[0]]];",
+    "const old = [...s.sets[0]]; s.sets[0] = [1]; s.sets[1] = old;",
+    "const old = [...s.lists[0]]; s.lists[0] = [1]; s.lists[1] = old;",
+  ])("names no action that swaps records or copies first, and old messages die: %s", async (body) => {
+    const actions = `change: action({}, (s) => { ${body} }),`;
+    expect(await adviceFor({ query: MATCH, actions })).toEqual([]);
+    expect(await reduced({ query: MATCH, actions })).toMatchObject({
+      dead: expect.arrayContaining(["sent.vote"]),
+    });
   });
 
   test.each([

@@ -51,6 +51,6 @@ function obstacleText(obstacle: DeadValueObstacle): string {
     case "query":
       return `${obstacle.place} keeps all messages of ${obstacle.set} live: ${REMEDIES[obstacle.cause]}`;
     case "rerun":
-      return `${obstacle.place} keeps all values live: ${obstacle.action} replaces a record or row; assign its fields`;
+      return `${obstacle.place} keeps all values live: ${obstacle.action} uses an array, set or list after replacing it; copy it first, as in [...old]`;
   }
 }
