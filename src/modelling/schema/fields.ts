@@ -14,7 +14,7 @@ export type PrintedField =
   | { readonly path: string; readonly text: string }
   | { readonly path: string; readonly elements: readonly string[] };
 
-/** The parts of a value in declaration order, with the same paths as in {@link diff}. */
+/** The parts of a value in declaration order, with the same paths as in `stateDiffLines`. */
 export function printedFields(type: AnySchemaType, value: unknown, path = ""): PrintedField[] {
   if (type instanceof RecordPlace) {
     return type.fields.flatMap(([name, field]) =>

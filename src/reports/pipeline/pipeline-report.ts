@@ -12,7 +12,7 @@ export interface CiReport {
   readonly startedAt: Date;
   /**
    * The configuration file, which locates complaints that have no other file. Its path is written like {@link
-   * RunSource.file}.
+   * RunLocationsAndTraces.file}.
    */
   readonly configuration: string;
 }

@@ -122,7 +122,7 @@ export interface WalkOptions {
   isStopped(): boolean;
 }
 
-/** The arbitrary of walks. It does not shrink; `minimize` does that. */
+/** The arbitrary of walks. It does not shrink; `minimizeWalkFinding` does that. */
 export class WalkArbitrary extends fc.Arbitrary<Walk> {
   readonly #options: WalkOptions;
 

@@ -45,7 +45,7 @@ export class Unforeseen extends TypeError {
 
 /**
  * Tracks the parts that bodies replace whole. A packed state has no room for the old value, yet a body may still hold
- * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*. A retired record reads from an
+ * its draft, as in a swap. So the field gets a new draft, and the old one is *retired*. A retired record reads from a
  * {@link ReplacedPartSnapshot}. In other drafts {@link gone} replaces the word indices, which spares their accessors a test. A body that
  * uses one of those, or writes to a retired record, is interrupted, and runs again on plain data.
  */

@@ -46,7 +46,7 @@ const spareDraftsOf = (
 ): RetiredDraftPool => new RetiredDraftPool(replaced, () => make(path, address));
 
 /** The name of a function `(word, mask)` that records a read of an old value. */
-export const defineSnapshotReadTracker = (unit: CodeUnit): string =>
+const defineSnapshotReadTracker = (unit: CodeUnit): string =>
   unit.define(
     ReplacedPartSnapshot,
     "lookAtOld",

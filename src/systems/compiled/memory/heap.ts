@@ -83,7 +83,7 @@ export class WasmHeapTracker {
     return more;
   }
 
-  /** The hook of the instrumented code.  @throws NeedsRoom, ImpureCode */
+  /** The hook of the instrumented code.  @throws MemoryGrowthRequest, ImpureCode */
   notice(event: number, first: number, second: number): number {
     switch (event) {
       case INSTRUMENTATION_EVENT.size:

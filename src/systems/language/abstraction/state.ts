@@ -12,7 +12,7 @@ export interface WaitingCall<Number, Content> {
   readonly place: WaitPoint;
   readonly me: Number;
   readonly frame: readonly Content[];
-  /** The values of {@link tables.callsTable} and {@link tables.answerTable}. */
+  /** The values in the tables {@link tables.callCountTableName} and {@link tables.specifiedAnswerTableName}. */
   readonly calls: Content;
   readonly answer: Content;
 }
