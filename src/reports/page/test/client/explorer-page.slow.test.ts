@@ -80,7 +80,9 @@ describeInBrowser("the explorer", () => {
     const trace = readdirSync(place).find((name) => name.endsWith("refines-ado.trace"))!;
     await page.locator("#file").setInputFiles(join(place, trace));
     await expect.poll(() => page.locator(".step h2").textContent()).toMatch(/^Step 11 of 11 becomeLeader/);
-    await expect.poll(() => page.locator(".step .rule").textContent()).toContain("PullPre");
+    await expect
+      .poll(() => page.locator(".step .rule").allTextContents())
+      .toEqual([expect.stringContaining("PullPre"), expect.stringMatching(/^An entry is lost: /)]);
     await page.keyboard.press("ArrowLeft");
     await expect.poll(() => page.locator(".move.bad .tag.bad").first().textContent()).toBe("violates");
     await page.getByLabel("watch").selectOption("refines-ado");

@@ -66,9 +66,12 @@ describeInBrowser("the page of a trace", () => {
     expect(await page.locator(".step .why").textContent()).toMatch(
       /^Round 2 starts from the empty log, but round 1 has committed \[/,
     );
-    expect(await page.locator(".step .rule").textContent()).toBe(
+    expect(await page.locator(".step .rule").allTextContents()).toEqual([
       "A new leader must keep every committed entry (PullPre).",
-    );
+      expect.stringMatching(
+        /^An entry is lost: \[m1\.1\] was committed, but the latest leader, of round 2, has /,
+      ),
+    ]);
     expect(await page.locator(".row.current .tag.bad").textContent()).toBe("violated");
     expectSilence(opened);
   });
