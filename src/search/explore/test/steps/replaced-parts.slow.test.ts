@@ -90,6 +90,25 @@ const swap =
     [a[name], b[name]] = [b[name], a[name]];
   };
 
+const moveRow: Body = (s) => {
+  s.a.rows[1] = s.b.rows[0]!;
+  s.a.rows[1].x++;
+};
+
+/** {@link moveRow} for ordinary objects. They would share the row, whereas an assignment to the state copies it. */
+const copyRow: Body = (s) => {
+  s.a.rows[1] = { ...s.b.rows[0]! };
+  s.a.rows[1].x++;
+};
+
+/** The state that a body must lead to, computed on ordinary objects. */
+function expectedAfter(body: Body): Draft {
+  const state = Object.assign(first(), { out: 3 });
+  const ordinary = body === moveRow ? copyRow : body;
+  ordinary(state, state.b.rows[1]!, state.b.grid[1]!);
+  return state;
+}
+
 const bodies: { readonly [what: string]: Body } = {
   "swaps lists": swap("log"),
   "swaps sets": swap("seen"),
@@ -129,10 +148,7 @@ const bodies: { readonly [what: string]: Body } = {
   "reverses rows": (s) => {
     s.a.rows = s.a.rows.toReversed();
   },
-  "moves a row to another array, and changes it there": (s) => {
-    s.a.rows[1] = s.b.rows[0]!;
-    s.a.rows[1].x++;
-  },
+  "moves a row to another array, and changes it there": moveRow,
   "changes a chosen record, and swaps others": (s, row) => {
     row.x = 3;
     [s.a.point, s.b.point] = [s.b.point, s.a.point];
@@ -158,8 +174,7 @@ describe.each(settings)(
     };
 
     test.each(Object.entries(bodies))("%s", (_, body) => {
-      const after = first();
-      body(Object.assign(after, { out: 3 }), after.b.rows[1]!, after.b.grid[1]!);
+      const after = expectedAfter(body);
       const { instance, fault, memory } = search(body);
       expect(fault?.message).toBeUndefined();
       expect(statesIn(instance, memory).map((state) => JSON.parse(state))).toEqual([first(), after]);
@@ -199,8 +214,7 @@ describe.each(sampleOf(Object.entries(WRAPPINGS), 1))(
     test.each(Object.entries({ ...bodies, "swaps lists and catches errors": catching }))(
       "%s",
       async (_, body) => {
-        const state = first();
-        body(Object.assign(state, { out: 3 }), state.b.rows[1]!, state.b.grid[1]!);
+        const state = expectedAfter(body);
         expect(await simulateAndReplay(() => once(body, wrapping))).toEqual({ state, replayed: "fails" });
       },
     );
