@@ -23,7 +23,7 @@ export function instrumentModule({ code, mappings }: MappedCode): MappedCode {
   const sensors = new Sensors();
   sensors.visit(parseJavaScript(code, { sourceType: "module" }), false);
   const names =
-    "queried: $probeQueried, spread: $probeSpread, query: $probeQuery, counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget";
+    "queried: $probeQueried, spread: $probeSpread, query: $probeQuery, counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget, latestTarget: $probeLatestTarget, key: $probeKey";
   const prelude = `import { createFileSensors as $probesOfFile } from ${JSON.stringify(SENSOR_RUNTIME.href)}; const { ${names} } = $probesOfFile(${sensors.count});`;
   const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
   const insertions = [[start, prelude] as const, ...sensors.insertions].sort(([a], [b]) => a - b);
@@ -83,9 +83,11 @@ class Sensors {
   }
 
   #target(pattern: AnyNode): void {
-    for (const target of assignmentTargetsIn(pattern))
-      if (target.type === "MemberExpression" && target.computed && target.object.type !== "Super")
-        this.#wrap(target.object, " $probeTarget((", "))");
+    for (const target of assignmentTargetsIn(pattern)) {
+      if (target.type !== "MemberExpression" || !target.computed || target.object.type === "Super") continue;
+      this.#wrap(target.object, " $probeTarget((", "))");
+      this.#wrap(target.property, " $probeKey($probeLatestTarget(), (", "))");
+    }
   }
 
   #arrayQuery(call: AnyNode & { type: "CallExpression" }): void {

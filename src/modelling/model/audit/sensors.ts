@@ -6,7 +6,11 @@
 
 import { modelCodeSignals } from "../../schema/drafts/alarm.ts";
 import { beforeArrayQuery, beforeSpreadQuery, noteArrayQuery } from "../../schema/drafts/array-queries.ts";
-import { elementAssignmentTarget } from "../../schema/drafts/guarded-arrays.ts";
+import {
+  elementAssignmentKey,
+  elementAssignmentTarget,
+  latestAssignmentTarget,
+} from "../../schema/drafts/guarded-arrays.ts";
 import { equal } from "../../schema/equal.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
 import { cachedCanonicalText, canonicalTextOfValue } from "./content.ts";
@@ -123,6 +127,8 @@ export function createFileSensors(count: number) {
     counts,
     reach,
     target: elementAssignmentTarget,
+    latestTarget: latestAssignmentTarget,
+    key: elementAssignmentKey,
     present: <V>(value: V, sensor: number): V => {
       if (counts[sensor] === 0 && value !== null && value !== undefined) reach(sensor);
       return value;

@@ -20,7 +20,18 @@ export const guardedArrayOf = (array: unknown): GuardedArray | undefined =>
  * the array would have held the body's own object, which may be a constant, and a write to the row would have changed it.
  */
 export function elementAssignmentTarget<T>(target: T): T {
-  return (Array.isArray(target) ? (guardedArrayOf(target)?.assigner ?? target) : target) as T;
+  latestTarget = Array.isArray(target) ? guardedArrayOf(target) : undefined;
+  return (latestTarget?.assigner ?? target) as T;
+}
+
+/** Set by {@link elementAssignmentTarget}. Sensors read it before they evaluate the index, which may hold another assignment. */
+let latestTarget: GuardedArray | undefined;
+
+export const latestAssignmentTarget = (): GuardedArray | undefined => latestTarget;
+
+/** The key that sensors assign in place of `index`. V8 calls a setter with a name many times faster than one with a number. */
+export function elementAssignmentKey<K>(target: GuardedArray | undefined, index: K): K | string {
+  return target !== undefined && typeof index === "number" ? (target.setterNames[index] ?? index) : index;
 }
 
 export class GuardedArray {
@@ -29,7 +40,9 @@ export class GuardedArray {
   /** The drafts that the array must hold. */
   readonly parts: unknown[];
   /** Stands for the array on the left of an assignment. */
-  readonly assigner: unknown[];
+  readonly assigner: object;
+  /** For each element, the name of its setter in {@link assigner}. */
+  readonly setterNames: readonly string[];
   /** Whether a body has replaced the whole array. */
   isRetired = false;
   readonly #all: GuardedArrays;
@@ -43,7 +56,14 @@ export class GuardedArray {
     this.parts = [...array];
     this.#all = all;
     this.#replace = replace;
-    this.assigner = new Proxy(array, { set: (_, key, value) => this.#assign(Number(key), value) });
+    this.setterNames = this.parts.map((_, at) => `element ${at}`);
+    const otherKeys = new Proxy(array, { set: (_, key, value) => this.#assign(Number(key), value) });
+    this.assigner = Object.create(otherKeys);
+    for (const [at, name] of this.setterNames.entries())
+      Object.defineProperty(this.assigner, name, {
+        get: () => array[at],
+        set: (value) => this.#assign(at, value),
+      });
     Object.defineProperty(array, GUARD, { value: this });
   }
 
