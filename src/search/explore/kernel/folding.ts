@@ -8,7 +8,6 @@
 
 import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import {
-  hashSource,
   internTuple,
   reserveTupleDictionary,
   type TupleDictionary,
@@ -20,9 +19,9 @@ import {
 const MAX_WORDS = 8;
 
 /** A node of the tree: a word of the state, padding (which counts as the word 0), or a tuple of parts. */
-type Part = Folded | { readonly word: number } | "nothing";
+type Part = FoldedTuple | { readonly word: number } | "nothing";
 
-interface Folded {
+export interface FoldedTuple {
   readonly parts: readonly Part[];
   /** Its dictionary: 0 for sheets, 1 for pairs. */
   readonly kind: 0 | 1;
@@ -32,19 +31,19 @@ interface Folded {
 
 /** The tree for states of one length: the two children of the root, and all tuples. */
 interface FoldingTree {
-  readonly halves: readonly Folded[];
-  readonly all: readonly Folded[];
+  readonly halves: readonly FoldedTuple[];
+  readonly all: readonly FoldedTuple[];
 }
 
 function sheetsOf(words: number): number {
   return words <= MAX_WORDS ? 2 : 2 ** Math.max(2, Math.ceil(Math.log2(words / MAX_WORDS)));
 }
 
-function planOf(words: number): FoldingTree {
+export function foldingTreeOf(words: number): FoldingTree {
   const known = plans.get(words);
   if (known !== undefined) return known;
-  const all: Folded[] = [];
-  const add = (kind: 0 | 1, parts: readonly Part[]): Folded => {
+  const all: FoldedTuple[] = [];
+  const add = (kind: 0 | 1, parts: readonly Part[]): FoldedTuple => {
     const folded = { parts, kind, at: all.length };
     all.push(folded);
     return folded;
@@ -82,7 +81,7 @@ export function compressState(
   state: Int32Array,
   makeRoom: () => boolean,
 ): readonly [number, number] | undefined {
-  const { halves, all } = planOf(state.length);
+  const { halves, all } = foldingTreeOf(state.length);
   const numbers: number[] = [];
   const worth = (part: Part): number =>
     part === "nothing" ? 0 : "word" in part ? state[part.word]! : numbers[part.at]!;
@@ -100,7 +99,7 @@ export function decompressState(
   numbers: readonly [number, number],
   state: Int32Array,
 ): void {
-  const open = ({ parts, kind }: Folded, number: number): void => {
+  const open = ({ parts, kind }: FoldedTuple, number: number): void => {
     const { entries, width } = tuples[kind]!;
     for (let i = 0; i < parts.length; i++) {
       const part = parts[i]!;
@@ -110,10 +109,13 @@ export function decompressState(
       else open(part, value);
     }
   };
-  const { halves } = planOf(state.length);
+  const { halves } = foldingTreeOf(state.length);
   open(halves[0]!, numbers[0]);
   open(halves[1]!, numbers[1]);
 }
+
+/** The generated functions that give a tuple its number, by its kind. */
+export const TUPLE_NUMBERING_FUNCTIONS = ["sheetOf", "pairOf"] as const;
 
 /** The input of {@link treeCompressionSource}. */
 export interface TreeCompressionOptions {
@@ -123,22 +125,20 @@ export interface TreeCompressionOptions {
   readonly before: string;
   /** Grows a full dictionary; see {@link internTuple}. */
   readonly makeRoom: () => boolean;
-  /** The size of the cache of recently folded states, which are skipped: a power of 2, or 0 for no cache. */
-  readonly recent: number;
 }
 
 /**
  * Generates the functions that fold and unfold in the hot loop.
  *
  * `fold()` returns the first number of the state in `w` and leaves the other in `second`. It returns 0 if there is no
- * room for the state, or if it was folded recently. `open(x, y)` unfolds a state into `before` and `w`; later calls of
+ * room for the state. `open(x, y)` unfolds a state into `before` and `w`; later calls of
  * `fold` look up only the parts that differ from it. `unfold(x, y)` unfolds a state into `w` alone.
  */
 export function treeCompressionSource(
   unit: CodeUnit,
-  { tuples, words, before, makeRoom, recent }: TreeCompressionOptions,
+  { tuples, words, before, makeRoom }: TreeCompressionOptions,
 ): string {
-  const { halves, all } = planOf(words);
+  const { halves, all } = foldingTreeOf(words);
   const now = (part: Part): string =>
     part === "nothing" ? "0" : "word" in part ? `w[${part.word}]` : `part${part.at}`;
   const then = (part: Part): string =>
@@ -147,7 +147,7 @@ export function treeCompressionSource(
     entries: unit.bind(entries, "entries"),
     places: unit.bind(places, "places"),
     counts: unit.bind(counts, "counts"),
-    numberOf: ["sheetOf", "pairOf"][kind]!,
+    numberOf: TUPLE_NUMBERING_FUNCTIONS[kind]!,
   }));
   const numberOf = (store: TupleDictionary, kind: number): string => {
     const { entries, places, counts, numberOf } = names[kind]!;
@@ -168,7 +168,7 @@ export function treeCompressionSource(
       return n;
     }`;
   };
-  const foldOne = ({ parts, kind, at }: Folded): string => {
+  const foldOne = ({ parts, kind, at }: FoldedTuple): string => {
     const isSame = parts.flatMap((part) => (part === "nothing" ? [] : `${now(part)} === ${then(part)}`));
     return `const part${at} = ${isSame.join(" && ") || "true"} ? known[${at}] : ${names[kind]!.numberOf}(${parts.map(now).join()});`;
   };
@@ -188,20 +188,12 @@ export function treeCompressionSource(
       })
       .join("\n");
   const [one, other] = halves.map(now) as [string, string];
-  const sheets = all.filter(({ kind }) => kind === 0);
-  const passRecent = `
-    let h;
-    const slot = ${hashSource(sheets.map(now))} & ${recent - 1}, place = slot * ${sheets.length};
-    if (${sheets.map((sheet, i) => `recentParts[place + ${i}] === ${now(sheet)}`).join(" && ")}) return 0;
-    ${sheets.map((sheet, i) => `recentParts[place + ${i}] = ${now(sheet)};`).join(" ")}`;
   return `
-    const known = offHeap(${all.length}), recentParts = new Int32Array(${recent * sheets.length});
+    const known = offHeap(${all.length});
     let second = 0, isLost = false;
     ${tuples.map(numberOf).join("\n")}
     function fold() {
-      ${sheets.map(foldOne).join("\n")}
-      ${recent > 0 ? passRecent : ""}
-      ${all.slice(sheets.length).map(foldOne).join("\n")}
+      ${all.map(foldOne).join("\n")}
       second = ${other};
       return isLost ? 0 : ${one};
     }

@@ -17,6 +17,7 @@ import { synchronousResultCheckSource } from "../steps/contract.ts";
 import { stagedCallSource } from "../steps/derived-field.ts";
 import { eachWordSource, someWordSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords, CACHE_LINE_WORDS } from "../steps/words.ts";
+import { batchFoldingSource } from "./batch-folding-source.ts";
 import { treeCompressionSource } from "./folding.ts";
 import { sendStateToOwnerSource } from "./mail-source.ts";
 import type { PartitionRouter } from "./partition-router.ts";
@@ -256,45 +257,42 @@ export class KernelSource {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
     const isInSlot = isStateStoredInSlot(memory);
-    const identify = this.identify(memory);
+    const isFolded = memory.tuples.length > 0;
     const sent = isInSlot ? ["rest"] : this.kept(memory);
     const recent = isInSlot ? tinySuccessorCacheSource(words) : successorCacheSource(this.#all);
-    // Folding has its own cache of recent states, and `successorCacheSource` computes the tag.
-    const first = memory.tuples.length > 0 ? identify : `${recent.pass} ${isInSlot ? identify : ""}`;
+    const send = (isRelevant: string): string => sendStateToOwnerSource(memory, sent, isRelevant);
+    const submit = (isRelevant: string): string =>
+      isFolded ? `foldLater(${isRelevant});` : `${this.identify(memory)} ${send(isRelevant)}`;
     const isRelevant = this.#differsUnder(stateMask);
     const exit = (isRelevant: string): string => router?.exitSource(this.#unit, isRelevant) ?? "";
     const between = canonicalize + exit(isRelevant);
+    // With merging or partitions, the cache of recent states is consulted first, so it holds states as steps left them.
+    let successor = `{ ${recent.pass} } ${between} ${submit(isRelevant)}`;
+    // Otherwise, folding has its own cache of recent states, and `successorCacheSource` computes the tag.
+    if (between === "" && !isInSlot)
+      successor = isFolded ? submit(isRelevant) : `${recent.pass} ${send(isRelevant)}`;
     const enter = `function enter(piece, at) {
       ${eachWordSource(words, (i) => `w[${i}] = piece[at + ${i}];`)}
-      ${identify}
-      ${sendStateToOwnerSource(memory, sent, "piece[0] === 1")}
+      ${submit("piece[0] === 1")}
     }`;
-    // With merging or partitions, the cache of recent states is consulted first, so it holds states as steps left them.
+    const sendFolded = `${hashTagSource(sent)} ${send("isRelevant")}`;
     return `${recent.declare}
-    function emit() {
-      ${between === "" ? first : `{ ${recent.pass} } ${between} ${identify}`}
-      ${sendStateToOwnerSource(memory, sent, isRelevant)}
-    }
+    ${isFolded ? batchFoldingSource(this.#unit, { ...memory, before: this.s, send: sendFolded }) : ""}
+    function emit() { ${successor} }
     ${router ? enter : ""}
-    function emitFirst() {
-      ${canonicalize} ${exit("true")}
-      ${identify}
-      ${sendStateToOwnerSource(memory, sent, "true")}
-    }`;
+    function emitFirst() { ${canonicalize} ${exit("true")} ${submit("true")} }`;
   }
 
   /** Generates `fold`, `open` and `unfold`, if states are folded. `makeRoom` is called when a dictionary is full. */
-  folding({ tuples }: SearchMemory, makeRoom: () => boolean = () => false, recent = 0): string {
+  folding({ tuples }: SearchMemory, makeRoom: () => boolean = () => false): string {
     const words = this.#words;
     const before = this.s;
-    return tuples.length === 0
-      ? ""
-      : treeCompressionSource(this.#unit, { tuples, words, before, makeRoom, recent });
+    return tuples.length === 0 ? "" : treeCompressionSource(this.#unit, { tuples, words, before, makeRoom });
   }
 
   /**
    * Generates code that declares the `tag` of the state in `w`, and the `rest` of a tiny one. It returns if folding
-   * skips the state.
+   * finds no room.
    */
   identify(memory: SearchMemory): string {
     const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";

@@ -7,7 +7,8 @@
  *     load     kernel-source.ts  copies the state from the arena into `before` and `w`; folding.ts unfolds a wide one
  *     expand   kernel-source.ts  calls each body with each choice; the body changes `w` through its draft
  *       edge   the listener      asks the properties of steps, if a bit changed that they read
- *       emit   kernel-source.ts  drops a recent successor, resets dead values, applies symmetry, folds, and hashes it to a tag
+ *       emit   kernel-source.ts  drops a recent successor, resets dead values, applies symmetry, and hashes it to a tag
+ *       fold   batch-folding-source.ts  comes before the hash for a wide state, which waits until there is a batch to fold
  *       send   mail-source.ts    puts it into the parcel for the worker that owns the tag; then `w` is restored
  *     lookUp   visited-table-source.ts  probes the owner's share for each state of a full parcel
  *       append kernel-source.ts  adds a new state to the arena, where the next level finds it
@@ -30,7 +31,6 @@ import { KernelSource, type ReportedEdges } from "./kernel-source.ts";
 import { stateDeliverySource } from "./mail-source.ts";
 import { canonicalizeSource, type StateReductionOptions } from "./merge-options.ts";
 import type { PartitionRouter } from "./partition-router.ts";
-import { SUCCESSOR_CACHE_SIZE } from "./recent-source.ts";
 import { type SearchMemory, STATES_PER_BLOCK, STATES_PER_LOOKUP_BATCH } from "./search-memory.ts";
 import { visitedLookUpSource } from "./visited-table-source.ts";
 
@@ -172,7 +172,7 @@ export function compileKernel(
     const offHeap = ${unit.bind(allocateOffHeapWords, "offHeap")};
     const blocks = offHeap(${memory.workers}).fill(-1), used = offHeap(${memory.workers}).fill(${STATES_PER_BLOCK});
     let keepsApart = false, sink = 0;
-    ${source.folding(memory, makeRoom, SUCCESSOR_CACHE_SIZE)}
+    ${source.folding(memory, makeRoom)}
     ${source.emit(memory, router)}
     ${visitedLookUpSource(lookUp)}
     ${stateDeliverySource({ ...lookUp, worker, listener: listening, batchDone })}

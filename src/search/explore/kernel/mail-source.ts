@@ -107,6 +107,7 @@ export function stateDeliverySource(options: MailOptions): string {
       }
     }
     function clear() {
+      ${memory.tuples.length > 0 ? "foldWaiting();" : ""}
       flush();
       for (let to = 0; to < ${workers}; to++) if (to !== ${worker} && room[to] < ${STATES_PER_LOOKUP_BATCH}) deliver(to);
       seal();

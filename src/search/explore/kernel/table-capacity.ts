@@ -18,13 +18,15 @@ import { isTupleDictionaryCrowded } from "./tuple-dictionary.ts";
 /** The load factor at which the table grows, by the words of a slot. */
 const LOAD_LIMITS = [0, 0.8, 0.7];
 
-/**
- * The size that the table grows to. With one-word slots it grows in smaller steps, since such searches are slow next to
- * growing.
- */
+/** A share of one-word slots doubles while it has fewer than 2 to the power of this, and takes at most this part of its reservation. */
+const MAX_DOUBLING_BITS = 22;
+const MAX_DOUBLING_PART = 1 / 64;
+
+/** The size that the table grows to. A large table of one-word slots grows in smaller steps, which costs time and saves memory. */
 export function nextVisitedTableSize(memory: SearchMemory): TableSize {
   const [bits, half] = tableSizeOf(memory);
-  return memory.slotWords === 1 && half === 0 ? [bits, 1] : [bits + 1, 0];
+  const isSmall = bits < MAX_DOUBLING_BITS && 2 ** bits <= MAX_DOUBLING_PART * wordsPerTableShare(memory);
+  return memory.slotWords === 1 && half === 0 && !isSmall ? [bits, 1] : [bits + 1, 0];
 }
 
 export function advanceVisitedTableSize(memory: SearchMemory): void {

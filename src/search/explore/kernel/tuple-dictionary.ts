@@ -34,6 +34,8 @@ const CLAIMED = -1;
 /** The load factor at which the slots should double, and the one at which nothing is added until they have. */
 const CROWDED = 0.5;
 const FULL = 0.75;
+/** How many tuples move to their new slots together. */
+const REHASH_BATCH = 128;
 /** Threads that may each add a tuple at the same time. */
 const MAX_WORKERS = 1024;
 
@@ -151,10 +153,18 @@ export function growTupleSlots(store: TupleDictionary, bytes: number): boolean {
   counts[Count.bits] = Math.log2(slots);
   places.fill(0, 0, slots);
   const find = placeOf(store);
-  for (let number = 1; number <= count; number++) {
-    let at = find(counts, entries, number * width);
-    while (places[at] !== 0) at = (at + 1) & (slots - 1);
-    places[at] = number;
+  const homes = new Int32Array(REHASH_BATCH);
+  const occupants = new Int32Array(REHASH_BATCH);
+  for (let first = 1; first <= count; first += REHASH_BATCH) {
+    const batch = Math.min(REHASH_BATCH, count + 1 - first);
+    for (let i = 0; i < batch; i++) homes[i] = find(counts, entries, (first + i) * width);
+    // A loop without branches lets the cache misses overlap.
+    for (let i = 0; i < batch; i++) occupants[i] = places[homes[i]!]!;
+    for (let i = 0; i < batch; i++) {
+      let at = occupants[i] === 0 ? homes[i]! : (homes[i]! + 1) & (slots - 1);
+      while (places[at] !== 0) at = (at + 1) & (slots - 1);
+      places[at] = first + i;
+    }
   }
   return !isFull(store);
 }
