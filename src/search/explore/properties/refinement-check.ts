@@ -1,8 +1,9 @@
 /**
  * Checks the steps of a search against a specification. It evaluates the specification once for each pair of abstract
- * views.
+ * views. Many states that differ in what the view reads have the same view, so views are numbered by their JSON text.
  */
 
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import {
   abstractViewAsJson,
@@ -11,17 +12,18 @@ import {
   STUTTER_EXPLANATION,
 } from "../../../modelling/model/property.ts";
 import { checkAbstractStep, checkInitialAbstractView } from "../../../modelling/model/violation.ts";
-import { Interner } from "../steps/interner.ts";
 import { MAX_MEMO_KEY_BYTES, StateMemo } from "../steps/memo.ts";
 import type { PropertyInvoker } from "../steps/property-calls.ts";
 import type { EventCounter, Finding, OnFinding } from "./finding.ts";
+import { PairTable } from "./pair-table.ts";
 import type { EdgeCheck } from "./property-check.ts";
 
-/** The events with which the specification explains a pair of views; `undefined` if it cannot. */
-type Verdict = readonly EventCounter[] | undefined;
+/** The verdict on a pair of views is one of these, or the index of the events with which the specification explains it. */
+const STUTTERS = 0;
+const REFUSED = 1;
 
-/** The verdict on two equal views. */
-const STUTTERS: Verdict = [];
+/** About what a remembered view costs besides its text. */
+const BYTES_BESIDE_TEXT = 32;
 
 interface Callbacks {
   readonly ask: PropertyInvoker;
@@ -30,18 +32,23 @@ interface Callbacks {
 }
 
 export class RefinementCheck implements EdgeCheck {
-  readonly #views: StateMemo<unknown>;
+  /** The number of the view of a state. */
+  readonly #viewNumbers: StateMemo<number>;
   readonly #specification: Specification<unknown>;
   readonly #ask: PropertyInvoker;
   readonly #violated: OnFinding;
   readonly #counterOf: Callbacks["counterOf"];
   /** For each action, the event that the specification declares as its outcome, if any. */
   readonly #outcomes: readonly (string | undefined)[];
-  #pairs = new Interner(2);
-  readonly #pair = new Int32Array(2);
-  #verdicts: Verdict[] = [];
-  #sourceClass = 0;
-  #growths = 0;
+  #views: unknown[] = [];
+  readonly #viewsByText = new Map<string, number>();
+  #viewBytes = 0;
+  /** The verdicts, by the numbers of two views. */
+  #verdicts = new PairTable();
+  /** The events of each verdict. The first two are those of {@link STUTTERS} and {@link REFUSED}. */
+  readonly #events: (readonly EventCounter[])[] = [[], []];
+  readonly #verdictsByEvents = new Map<string, number>();
+  #sourceView = 0;
 
   constructor(
     instance: Instance,
@@ -50,9 +57,9 @@ export class RefinementCheck implements EdgeCheck {
     { ask, violated, counterOf }: Callbacks,
   ) {
     const { specification } = property;
-    this.#views = new StateMemo(
+    this.#viewNumbers = new StateMemo(
       instance,
-      (draft, words) => ask(() => abstractViewAsJson(property, draft), words),
+      (draft, words) => ask(() => this.#numberOf(abstractViewAsJson(property, draft)), words),
       masks,
     );
     this.#specification = specification;
@@ -64,40 +71,42 @@ export class RefinementCheck implements EdgeCheck {
 
   initial(state: Int32Array, depth: number): void {
     if (depth > 0) return;
-    const view = this.#views.answer(state);
+    const view = this.#views[this.#viewNumbers.answer(state)];
     const wrong = this.#ask(() => checkInitialAbstractView(this.#specification, view), state);
     if (wrong !== undefined) this.#violated({ depth, state: state.slice(), step: undefined });
   }
 
   forget(): void {
-    this.#views.forget();
+    this.#viewNumbers.forget();
+    this.#views = [];
+    this.#viewsByText.clear();
+    this.#viewBytes = 0;
+    this.#verdicts = new PairTable();
   }
 
   source(state: Int32Array): void {
-    this.#sourceClass = this.#views.classOf(state);
-    this.#noticeGrowth();
+    if (this.#viewBytes > MAX_MEMO_KEY_BYTES) this.forget();
+    if (this.#verdicts.bytes > MAX_MEMO_KEY_BYTES) this.#verdicts = new PairTable();
+    this.#sourceView = this.#viewNumbers.answer(state);
   }
 
   edge(action: number, before: Int32Array, after: Int32Array, depth: number): void {
-    const afterClass = this.#views.classOf(after);
-    if (this.#noticeGrowth()) {
-      this.source(before);
-      this.edge(action, before, after, depth);
-      return;
-    }
-    if (afterClass === this.#sourceClass) return;
-    const verdict = this.#judge(before, after, afterClass);
+    const afterView = this.#viewNumbers.answer(after);
+    if (afterView === this.#sourceView) return;
+    let verdict = this.#verdicts.get(this.#sourceView, afterView);
+    if (verdict < 0) verdict = this.#judgeNewPair(afterView, before, after);
     if (verdict === STUTTERS) return;
     const outcome = this.#outcomes[action];
     // In the end, `splitEventCounts` counts every step of the action as its outcome. This step is not one, so it is
     // subtracted.
     if (outcome !== undefined) this.#counterOf(outcome).tally.times--;
-    if (verdict === undefined) {
+    if (verdict === REFUSED) {
       this.#violated(findingOf(action, before, after, depth));
       return;
     }
-    for (let i = 0; i < verdict.length; i++) {
-      const event = verdict[i]!;
+    const events = this.#events[verdict]!;
+    for (let i = 0; i < events.length; i++) {
+      const event = events[i]!;
       event.tally.times++;
       if (depth > event.firstDepth) continue;
       event.firstDepth = depth;
@@ -105,47 +114,29 @@ export class RefinementCheck implements EdgeCheck {
     }
   }
 
-  #judge(before: Int32Array, after: Int32Array, afterClass: number): Verdict {
-    this.#pair[0] = this.#sourceClass;
-    this.#pair[1] = afterClass;
-    const known = this.#pairs.size;
-    const id = this.#pairs.intern(this.#pair);
-    return id < known ? this.#verdicts[id] : this.#judgeNewPair(id, before, after);
+  #numberOf(view: unknown): number {
+    const text = JSON.stringify(view);
+    return getOrCreate(this.#viewsByText, text, () => {
+      this.#viewBytes += text.length + BYTES_BESIDE_TEXT;
+      return this.#views.push(view) - 1;
+    });
   }
 
   // A method of its own, because a function that contains a closure takes longer to call.
-  #judgeNewPair(id: number, before: Int32Array, after: Int32Array): Verdict {
-    const [was, is] = [this.#views.answer(before), this.#views.answer(after)];
+  #judgeNewPair(afterView: number, before: Int32Array, after: Int32Array): number {
+    const [was, is] = [this.#views[this.#sourceView], this.#views[afterView]];
     const verdict = this.#ask(() => this.#explain(was, is), before, after);
-    this.#verdicts[id] = verdict;
-    if (this.#pairs.bytes > MAX_MEMO_KEY_BYTES) this.#forgetPairs();
+    this.#verdicts.add(this.#sourceView, afterView, verdict);
     return verdict;
   }
 
-  #explain(before: unknown, after: unknown): Verdict {
+  #explain(before: unknown, after: unknown): number {
     const explanation = checkAbstractStep(this.#specification, before, after);
-    if (!("events" in explanation)) return undefined;
-    return explanation.events === STUTTER_EXPLANATION.events
-      ? STUTTERS
-      : explanation.events.map(this.#counterOf);
-  }
-
-  /**
-   * Whether the classes were numbered anew, as happens when the view reads more bits. If so, it drops the cached
-   * verdicts.
-   */
-  #noticeGrowth(): boolean {
-    const grew = this.#growths !== this.#views.growths;
-    if (grew) {
-      this.#growths = this.#views.growths;
-      this.#forgetPairs();
-    }
-    return grew;
-  }
-
-  #forgetPairs(): void {
-    this.#pairs = new Interner(2);
-    this.#verdicts = [];
+    if (!("events" in explanation)) return REFUSED;
+    const { events } = explanation;
+    if (events === STUTTER_EXPLANATION.events) return STUTTERS;
+    const add = (): number => this.#events.push(events.map(this.#counterOf)) - 1;
+    return getOrCreate(this.#verdictsByEvents, JSON.stringify(events), add);
   }
 }
 

@@ -28,7 +28,7 @@ export class Interner {
   intern(words: Int32Array): number {
     const width = this.#width;
     const mask = this.#slots.length - 1;
-    for (let at = hash(words, width) & mask; ; at = (at + 1) & mask) {
+    for (let at = hashWords(words, 0, width) & mask; ; at = (at + 1) & mask) {
       const id = this.#slots[at]! - 1;
       if (id < 0) return this.#add(words, at);
       const base = id * width;
@@ -55,17 +55,18 @@ export class Interner {
     this.#slots = new Int32Array(this.#slots.length * 2);
     const mask = this.#slots.length - 1;
     for (let id = 0; id < this.#size; id++) {
-      let at = hash(this.#entries.subarray(id * width, (id + 1) * width), width) & mask;
+      let at = hashWords(this.#entries, id * width, width) & mask;
       while (this.#slots[at] !== 0) at = (at + 1) & mask;
       this.#slots[at] = id + 1;
     }
   }
 }
 
-function hash(words: Int32Array, width: number): number {
+/** A hash of the `width` words that begin at `start`. */
+export function hashWords(words: Int32Array, start: number, width: number): number {
   let h = 0;
   for (let i = 0; i < width; i++) {
-    h = Math.imul(h ^ words[i]!, 0x9e3779b1);
+    h = Math.imul(h ^ words[start + i]!, 0x9e3779b1);
     h ^= h >>> 15;
   }
   h = Math.imul(h, 0x85ebca6b);

@@ -7,9 +7,11 @@
  * the cache is cleared. That is rare, and never wrong.
  */
 
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { Breach, HIDDEN_CACHE_MESSAGE } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Interner } from "./interner.ts";
+import { makeKeyTable } from "./key-table.ts";
 import { type PackedView, packedViewsOf } from "./packed-view.ts";
 
 const KEPT = `a property looked at other parts of the state when it was asked again: ${HIDDEN_CACHE_MESSAGE}`;
@@ -51,13 +53,15 @@ export class StateMemo<R> {
   readonly #mask: Int32Array;
   /** The indices of the words in which the mask has bits. The others need not be compared. */
   #places: readonly number[] = [];
-  #classes = new Interner(0);
+  /** By the masked words of a state, the index of its answer. */
+  #table = makeKeyTable(0);
   readonly #key: Int32Array;
   readonly #allRead: readonly Int32Array[];
   readonly #maxBytes: number;
   readonly #repeatCheck = new RepeatCheck();
+  /** The distinct answers. Most functions have few, which then stay in the processor's cache. */
   #answers: R[] = [];
-  #growths = 0;
+  readonly #answerIndices = new Map<R, number>();
 
   /**
    * @param ask the function; it gets a draft of the state, and its words.
@@ -78,34 +82,32 @@ export class StateMemo<R> {
     this.#maxBytes = maxBytes;
   }
 
-  /** How often the cache was cleared, mostly because the mask grew. Each time, classes are numbered anew. */
-  get growths(): number {
-    return this.#growths;
+  answer(state: Int32Array): R {
+    this.#fillKey(state);
+    const index = this.#table.get(this.#key);
+    return index < 0 ? this.#answerAnew(state) : this.#answers[index]!;
   }
 
-  /**
-   * The number of the state's class: the states that agree with it under the mask. Valid until {@link growths} changes.
-   */
-  classOf(state: Int32Array): number {
-    for (;;) {
-      const places = this.#places;
-      for (let i = 0; i < places.length; i++) this.#key[i] = state[places[i]!]! & this.#mask[places[i]!]!;
-      const known = this.#classes.size;
-      const id = this.#classes.intern(this.#key);
-      if (id < known) return id;
-      if (this.#classes.bytes > this.#maxBytes && known > 0) {
-        this.forget();
-        continue;
-      }
-      this.#view.show(state);
-      this.#answers[id] = this.#askShown();
-      const grew = growMask(this.#mask, this.#view.touched);
-      if (this.#repeatCheck.isDue(grew)) this.#askAgain();
-      if (!grew) return id;
+  #fillKey(state: Int32Array): void {
+    const places = this.#places;
+    for (let i = 0; i < places.length; i++) this.#key[i] = state[places[i]!]! & this.#mask[places[i]!]!;
+  }
+
+  #answerAnew(state: Int32Array): R {
+    if (this.#table.bytes > this.#maxBytes) this.forget();
+    this.#view.show(state);
+    const answer = this.#askShown();
+    const grew = growMask(this.#mask, this.#view.touched);
+    if (this.#repeatCheck.isDue(grew)) this.#repeatCheck.ask(() => this.#askShown(), this.#view.touched);
+    if (grew) {
       for (const mask of this.#allRead) growMask(mask, this.#mask);
       this.#places = placesOf(this.#mask);
       this.forget();
+      this.#fillKey(state);
     }
+    const index = getOrCreate(this.#answerIndices, answer, () => this.#answers.push(answer) - 1);
+    this.#table.add(this.#key, index);
+    return answer;
   }
 
   #askShown(): R {
@@ -114,21 +116,11 @@ export class StateMemo<R> {
     return answer;
   }
 
-  // A method of its own, because a function that contains a closure takes longer to call.
-  #askAgain(): void {
-    this.#repeatCheck.ask(() => this.#askShown(), this.#view.touched);
-  }
-
   /** Clears the cached results, but keeps the mask. */
   forget(): void {
-    this.#growths++;
-    this.#classes = new Interner(this.#places.length);
+    this.#table = makeKeyTable(this.#places.length);
     this.#answers = [];
-  }
-
-  answer(state: Int32Array): R {
-    const id = this.classOf(state);
-    return this.#answers[id]!; // only now: classOf may have begun a new list
+    this.#answerIndices.clear();
   }
 }
 

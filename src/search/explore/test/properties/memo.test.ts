@@ -77,21 +77,4 @@ describe("a memoized answer of a property", () => {
     });
     fc.assert(property, { numRuns: 20 });
   });
-
-  test("is the same for all states that the memo puts in the same class", () => {
-    const property = fc.property(modelPlans, (plan) => {
-      const instance = instantiate(planned(plan));
-      const memo = new StateMemo(instance, (draft) => ask(plan, plan.bad, draft));
-      const { states } = searchPlainly(instance);
-      for (const { state } of states) memo.classOf(packState(instance, state));
-      const answers = new Map<number, number>();
-      for (const { state } of states) {
-        const id = memo.classOf(packState(instance, state));
-        const answer = ask(plan, plan.bad, look(instance, state));
-        expect(answers.get(id) ?? answer).toBe(answer);
-        answers.set(id, answer);
-      }
-    });
-    fc.assert(property, { numRuns: 20 });
-  });
 });
