@@ -124,7 +124,7 @@ test("retries that a client cannot notice share a history, and the calls can end
       packages,
       services,
       clients: 1,
-      faults: { lost: 2, late: 1 },
+      faults: { fails: 1, lost: 1, late: 1 },
       atEnd: { collect },
     });
     return { states, ends };
