@@ -1,4 +1,4 @@
-/** Everything that comes with Muchado: the catalog, the model for etcd's traces, and the harnesses of libraries. */
+/** Everything that comes with Muchado: the catalog, the model for etcd's traces, the harnesses of libraries, and the clients of services. */
 
 import type { CatalogEntry } from "../src/index.ts";
 import { loadCatalog as loadModels } from "./catalog.ts";
@@ -30,11 +30,12 @@ export async function loadCatalog(name?: string, only?: "pinned"): Promise<reado
   const isSought = ({ model }: CatalogEntry): boolean => model.name === name;
   const models = (await loadModels(name, only)).map(withProof);
   if (only === "pinned" || models.some(isSought)) return models;
-  const [{ libraries }, { default: raftEtcd }] = await Promise.all([
+  const [{ libraries }, { clients }, { default: raftEtcd }] = await Promise.all([
     import("./libraries.ts"),
+    import("./clients.ts"),
     import("./protocols/raft-etcd.ts"),
   ]);
-  const others = [entry("protocol", raftEtcd, "protocols/raft-etcd", []), ...libraries];
+  const others = [entry("protocol", raftEtcd, "protocols/raft-etcd", []), ...libraries, ...clients];
   const isThere = name === undefined || others.some(isSought);
   return [...(isThere ? models : (await loadModels()).map(withProof)), ...others];
 }
