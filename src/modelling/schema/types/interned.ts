@@ -371,9 +371,9 @@ export class InternedJsonType<V> extends InternedType<V> {
   }
 }
 
-/** Freezes a plain value deeply. */
+/** Freezes a plain value deeply, apart from arrays of bytes, which JavaScript cannot freeze. */
 export function deepFreeze<V>(value: V): V {
-  if (!isObject(value) || isHashConsed(value)) return value;
+  if (!isObject(value) || isHashConsed(value) || ArrayBuffer.isView(value)) return value;
   for (const part of Object.values(value)) deepFreeze(part);
   return Object.freeze(value);
 }

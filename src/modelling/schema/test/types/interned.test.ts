@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { record } from "../../schema.ts";
-import { DictionaryFull, InternedType, SharedInternTable } from "../../types/interned.ts";
+import { DictionaryFull, deepFreeze, InternedType, SharedInternTable } from "../../types/interned.ts";
 import { Packed, Plain } from "../fixtures/packed.ts";
 
 type Log = readonly (readonly [number, string])[];
@@ -105,4 +105,9 @@ describe("an interned field", () => {
     expect(theirs.encode([[1, "a"]], "")).toBe(code);
     expect(ours.decode(theirs.encode([[7, "z"]], ""))).toEqual([[7, "z"]]);
   });
+});
+
+test("deepFreeze freezes a value that holds bytes", () => {
+  const { item } = deepFreeze({ item: { bytes: Uint8Array.of(1) } });
+  expect(Object.isFrozen(item)).toBe(true);
 });
