@@ -200,6 +200,12 @@ describe("a transaction", () => {
   });
 });
 
+test("GetItem takes AttributesToGet in place of a projection, but not beside one", () => {
+  const get = (more: object) => start().send("GetItem", { ...record("1"), ...more });
+  expect(get({ AttributesToGet: ["n", "gone"] })).toEqual({ Item: typed({ n: 1 }) });
+  expect(get({ AttributesToGet: ["n"], ProjectionExpression: "n" }).error).toBe("ValidationException");
+});
+
 describe("a query", () => {
   const query = (KeyConditionExpression: string, more: object = {}) =>
     start().send("Query", {

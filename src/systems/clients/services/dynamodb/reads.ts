@@ -2,7 +2,7 @@
 
 import { UnsupportedRequestError } from "../service.ts";
 import { type Item, readItem } from "./attribute-value.ts";
-import { type Path, project } from "./document-path.ts";
+import { type Path, project, requireDisjointPaths } from "./document-path.ts";
 import { Expressions, parseProjection } from "./expression-reader.ts";
 import { RequestParameters } from "./parameters.ts";
 import { isRecord } from "./records.ts";
@@ -29,7 +29,11 @@ interface Read {
 }
 
 export function getItem(state: DynamoDbState, json: unknown): object {
-  const parameters = new RequestParameters("GetItem", json, [...GET_PARAMETERS, "ConsistentRead"]);
+  const parameters = new RequestParameters("GetItem", json, [
+    ...GET_PARAMETERS,
+    "ConsistentRead",
+    "AttributesToGet",
+  ]);
   return { Item: resultOf(readGet(state, parameters)) };
 }
 
@@ -88,7 +92,19 @@ function readProjection(parameters: RequestParameters): Path[] | undefined {
   const expressions = new Expressions(parameters);
   const projection = expressions.parse("ProjectionExpression", parseProjection);
   expressions.requireAllPlaceholdersUsed();
-  return projection;
+  if (!parameters.has("AttributesToGet")) return projection;
+  if (projection !== undefined)
+    rejectAsInvalid("AttributesToGet and ProjectionExpression exclude each other");
+  return readAttributesToGet(parameters);
+}
+
+/** The older form of a projection. It lists whole attributes, so a dot is part of a name. */
+function readAttributesToGet(parameters: RequestParameters): Path[] {
+  const paths = parameters
+    .list("AttributesToGet", Infinity)
+    .map((name) => (typeof name === "string" ? [name] : rejectAsInvalid("AttributesToGet must list names")));
+  requireDisjointPaths(paths);
+  return paths;
 }
 
 function resultOf({ table, key, projection }: Read): Item | undefined {
