@@ -1,11 +1,16 @@
 /** Applications of published packages, as clients of services. A check installs their packages, and listing them does not. */
 
 import type { CatalogEntry } from "../src/index.ts";
+import dynamodbAutoincrement from "./clients/dynamodb-autoincrement/dynamodb-autoincrement.ts";
+import { findings as dynamodbLockFindings } from "./clients/dynamodb-lock/findings.ts";
+import { findings as dynamodbLockClientFindings } from "./clients/dynamodb-lock-client/findings.ts";
 import { findings as powertoolsJsFindings } from "./clients/powertools-js/findings.ts";
-import { findingsOf } from "./entries.ts";
+import { entry, findingsOf } from "./entries.ts";
 
 const entries: readonly CatalogEntry[] = [
-  // Each package has one line.
+  entry("protocol", dynamodbAutoincrement, "clients/dynamodb-autoincrement/dynamodb-autoincrement", []),
+  ...findingsOf(dynamodbLockFindings, "clients/dynamodb-lock/findings"),
+  ...findingsOf(dynamodbLockClientFindings, "clients/dynamodb-lock-client/findings"),
   ...findingsOf(powertoolsJsFindings, "clients/powertools-js/findings"),
 ];
 

@@ -6,6 +6,9 @@ import { type ClientOptions, clientModel, type Services } from "../../src/system
 /** The lock file of the SDKs and the checked packages from npm, for the option `packages`. */
 export const NPM_PACKAGES = new URL("./packages.lock.json", import.meta.url);
 
+/** The AWS SDK retries after each kind of failure. So one kind stands for all, which would only multiply the states. */
+export const AWS_SDK_FAILURES = ["cut"] as const;
+
 /** How an application avoids a finding. It may run other code, but keeps the bounds, the faults and the properties. */
 export interface Precaution extends Partial<Pick<ClientOptions, "code" | "workload" | "env">> {
   /** It completes "NAME, with …". */

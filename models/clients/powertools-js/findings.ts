@@ -1,7 +1,7 @@
 /** The defect of the idempotency utility of Powertools for AWS Lambda (TypeScript) 2.35.0, as docs/findings.md describes it. */
 
 import { type ClientOptions, dynamodb, httpService } from "../../../src/systems/clients/clients.ts";
-import { NPM_PACKAGES, targetsOf } from "../findings.ts";
+import { AWS_SDK_FAILURES, NPM_PACKAGES, targetsOf } from "../findings.ts";
 
 const PAYMENTS_URL = "https://payments.example.com";
 
@@ -30,12 +30,11 @@ export const findings = targetsOf(
     about: "a repeated DeleteItem removes the record of another invocation, so an order is charged twice",
     code: new URL("./pay.client.ts", import.meta.url),
     packages: NPM_PACKAGES,
+    failures: AWS_SDK_FAILURES,
     env: { PAYMENTS_URL },
     services: { db: dynamodb({ tables: { records: { key: "id" } } }), payments },
     workload: deliveriesTo("pay"),
     calls: 2,
-    // The SDK retries after each kind of failure alike, and the others would only multiply the states.
-    failures: ["cut"],
     invariants: {
       "charged-once": ({ services }) => services.payments.charges <= 1 || "the order is charged twice",
     },
