@@ -14,7 +14,7 @@ export interface CatalogEntry {
   readonly source?: string;
   /** Runs of the pinned suite. */
   readonly pinned?: readonly PinnedRun[];
-  /** Whether its system has to be compiled from C. Such a mutant is tried only when it is asked for. */
+  /** Whether its system needs a compiler, or packages that must be installed. Such a mutant is tried only when it is asked for. */
   readonly needsCompiler?: boolean;
   readonly mutant?: Mutant;
   /** The implementation for programs that run over the protocol, or why there is none. */
