@@ -27,10 +27,14 @@ const TITLES = {
 };
 const INDENT = "  ";
 
-/** The names of the targets, kind by kind. Mutants and findings are only counted. */
+/** The names of the targets, kind by kind. Mutants are only counted, and so are the findings that a listed target leads to. */
 export function catalogOverviewText(catalog: readonly CatalogEntry[], width: number): string {
   const others = catalog.filter(({ kind }) => kind !== "mutant");
-  const main = others.filter(({ model }) => !model.name.includes("/"));
+  const known = new Set(others.map(({ model }) => model.name));
+  const main = others.filter(({ model: { name, expected } }) => {
+    const [library, variant] = name.split("/");
+    return variant === undefined || (expected === "violated" && !known.has(library!));
+  });
   const kinds = Object.entries(TITLES).flatMap(([kind, title]) => {
     const names = main.flatMap((entry) => (entry.kind === kind ? entry.model.name : []));
     return names.length === 0 ? [] : [title, ...wrapIndented(names.join(", "), width)];

@@ -49,6 +49,19 @@ test("the overview names the targets by kind, and counts the mutants", () => {
   ).toEqual([]);
 });
 
+test("the overview names a finding whose library has no target of its own", () => {
+  const finding = (name: string): CatalogEntry => ({
+    ...entry(name, "protocol"),
+    model: { ...lamp, name, expected: "violated" },
+  });
+  const findings = [
+    finding("torch/dims"),
+    finding("candle/drips"),
+    entry("candle/drips-avoided", "protocol"),
+  ];
+  expect(catalogOverviewText([...catalog, ...findings], 100)).toContain("\n  lamp, torch, candle/drips\n");
+});
+
 test("the listing of the whole catalog has a paragraph for each entry", () => {
   expect(catalogText(catalog, 100)).toContain(
     "lamp/never-ends (mutant of lamp)\n  burns for a while\n  uses=3 (1..7)\n",
