@@ -15,6 +15,8 @@ export interface ProjectTemplate {
   readonly target: string;
   /** The page of the manual that explains the files, relative to the package. */
   readonly guide: string;
+  /** The packages that its code imports, which the user has to install. The project's `package.json` is the user's own. */
+  readonly dependencies?: readonly string[];
 }
 
 export const PROJECT_TEMPLATES = {
@@ -27,6 +29,12 @@ export const PROJECT_TEMPLATES = {
     about: "an application on the ADO, in the .ado language",
     target: "store.ado",
     guide: "docs/tutorials/application.md",
+  },
+  client: {
+    about: "a function on DynamoDB that has a bug, with its check",
+    target: "model.ts",
+    guide: "docs/tutorials/client.md",
+    dependencies: ["@aws-sdk/client-dynamodb", "@aws-sdk/lib-dynamodb"],
   },
   javascript: {
     about: "a replicated log in JavaScript, with its harness",

@@ -1,7 +1,12 @@
 /** `muchado init`: writes a small working project into the current folder, and prints the next command. */
 
 import { didYouMean } from "../../../base/suggestion.ts";
-import { PROJECT_TEMPLATES, type TemplateKind, writeTemplate } from "../../runner/init.ts";
+import {
+  PROJECT_TEMPLATES,
+  type ProjectTemplate,
+  type TemplateKind,
+  writeTemplate,
+} from "../../runner/init.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { print } from "../output/streams.ts";
@@ -17,6 +22,8 @@ const SYNONYMS = new Map([
   ["jvm", "java"],
   ["py", "python"],
   ["ado", "application"],
+  ["clients", "client"],
+  ["dynamodb", "client"],
 ]);
 
 /** Without a kind, it lists them.  @returns the exit code.  @throws UsageError */
@@ -42,12 +49,13 @@ function kindsText(): string {
 
 /** Writes the files, and returns what to tell the user. */
 function startProject(kind: TemplateKind): string {
-  const { about, target, guide } = PROJECT_TEMPLATES[kind];
+  const { about, target, guide, dependencies }: ProjectTemplate = PROJECT_TEMPLATES[kind];
   const paths = writeTemplate(kind, ".");
   const lines = [
     `wrote ${about}:`,
     ...paths.map((path) => `  ${path}`),
     `guide: ${guide} in Muchado's package`,
+    ...(dependencies ? [`first: npm install ${dependencies.join(" ")}`] : []),
     `next: npx muchado check ${target}`,
   ];
   return `${lines.join("\n")}\n`;

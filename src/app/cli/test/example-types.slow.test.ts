@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { folder } from "./fixtures/command.ts";
 import { CONTEXTS } from "./fixtures/example-contexts.ts";
-import { type Block, blocksOf, filesAfter, MANUAL_PAGES } from "./fixtures/guide.ts";
+import { type Block, blocksOf, filesAfter, linkSdkIfImported, MANUAL_PAGES } from "./fixtures/guide.ts";
 
 const root = fileURLToPath(new URL("../../../../../", import.meta.url));
 const blocksIn = (page: string): Block[] => blocksOf(readFileSync(join(root, page), "utf8"));
@@ -48,6 +48,8 @@ function typeErrorsIn(files: readonly (readonly [path: string, text: string])[])
   symlinkSync(root, join(cwd, "node_modules/muchado"));
   for (const name of ["@types", "vitest"])
     symlinkSync(join(root, "node_modules", name), join(cwd, "node_modules", name));
+  const texts = files.map(([, text]) => text);
+  linkSdkIfImported(cwd, texts);
   for (const [path, text] of files) {
     mkdirSync(dirname(join(cwd, path)), { recursive: true });
     writeFileSync(join(cwd, path), text);
