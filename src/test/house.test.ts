@@ -26,6 +26,7 @@ const DOORS = [
   "src/systems/language/load.ts",
   "src/systems/compiled/compiled-system.ts",
   "src/systems/nodes/nodes.ts",
+  "src/systems/clients/clients.ts",
   "src/app/testing/drive.ts",
 ];
 /** What the package exports beside them, for test runners. */

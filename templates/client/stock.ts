@@ -1,4 +1,4 @@
-/** The code under check. It knows nothing of Muchado. The tutorial, docs/tutorials/client.md in Muchado's package, finds a bug in it. */
+/** The code under check. It knows nothing of Muchado. It has a bug, which docs/tutorials/client.md finds and fixes. */
 
 import { DynamoDBClient } from "@aws-sdk/client-dynamodb";
 import { DynamoDBDocumentClient, UpdateCommand } from "@aws-sdk/lib-dynamodb";

@@ -1,4 +1,4 @@
-/** The properties that Muchado provides: those of libraries and of the observer, of the bundled protocols, and of programs. */
+/** The properties that Muchado provides: those of libraries and of the observer, of the bundled protocols, of clients, and of programs. */
 
 import type { RequirementExplanation } from "./entries.ts";
 
@@ -62,9 +62,9 @@ export const PROPERTY_EXPLANATIONS: { readonly [id: string]: RequirementExplanat
       "Keep the larger of the node's commit index and the message's. Ignore a snapshot that ends before the node's commit index.",
   },
   "no-trap": {
-    summary: "no node throws, panics, exits or hangs",
+    summary: "no node or client dies of an exception, panics, exits or hangs",
     detail:
-      "A node must handle every input without an exception, a panic, an exit or an endless loop, and may answer only requests that a client has made. In compiled code, undefined behaviour that clang detects, a failed assertion and a field outside its declared range are violations too.",
+      "A node must handle every input without an exception, a panic, an exit or an endless loop, and may answer only requests that a client has made. In compiled code, undefined behaviour that clang detects, a failed assertion and a field outside its declared range are violations too. A client of `clientModel` fails by an unhandled rejection, an uncaught exception, an `AssertionError` or an endless loop. Any other exception of an operation only ends that call.",
     example: "A delayed message names an index that the node has compacted, and the lookup throws.",
     remedy:
       "Fix the line that the report names. To find other violations meanwhile, select other properties with `--property`, or pass `--all`.",
@@ -84,6 +84,31 @@ export const PROPERTY_EXPLANATIONS: { readonly [id: string]: RequirementExplanat
     example: "The harness never passes the library's results on to the client.",
     remedy:
       "Have the harness pass each result to the client, and raise the bounds of the timers until a leader can be elected and commit.",
+  },
+  "calls-end": {
+    summary: "each call of a client can still end",
+    detail:
+      "From every reachable state, some run without further faults must end each call that is under way, by a result or an exception. Other clients may act in that run, and time may pass. A call that the bound `requests` cuts off might end later, so it passes.",
+    example:
+      "A client takes a lock, but the reply is lost. Its retry finds the lock taken, and it waits for ever for itself.",
+    remedy:
+      'Let the client recognize its own write, give the lock a lease, or let the loop give up. If calls are meant to wait for ever, write `without: ["calls-end"]` in the model.',
+  },
+  succeeds: {
+    summary: "some call of a client succeeds",
+    detail:
+      "If every call throws, most properties pass without testing anything. So in some reachable state, a call must have returned something other than `ABORTED`. Otherwise the check fails as vacuous.",
+    example: "The code names another key than the model's table has, so DynamoDB refuses every request.",
+    remedy:
+      "Read the exception that the report quotes. Give the services their first items, and set `env` and `setup` as the code needs them.",
+  },
+  ends: {
+    summary: "some run of the clients reaches its end",
+    detail:
+      "The tests in `atEnd` see only states in which no client has a call, a request on its way or a timer left. If a model has such tests, one such state must be reachable. Otherwise the check fails as vacuous.",
+    example: "A client renews its lease with `setInterval`, and never stops.",
+    remedy:
+      "Have the operation stop its timers, or call `unref` on them. If calls are cut off, raise `--bound requests`.",
   },
   "keeps-commits": {
     summary: "no committed entry is lost",

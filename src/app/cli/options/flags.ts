@@ -34,7 +34,7 @@ export const commandDeclarations = {
     operand: {
       name: "kind",
       isMany: false,
-      about: "protocol, application, javascript, go, rust, java or python",
+      about: "protocol, application, client, javascript, go, rust, java or python",
     },
     options: {},
   },

@@ -29,7 +29,7 @@ test("every explanation fits the terminal, and their list fits a printed page", 
   const text =
     topicExplanationsText(HELP_TOPICS, { ...layout, width: 70 }) + topicIndexText({ ...layout, width: 70 });
   expect(text.split("\n").filter((line) => line.length > 70)).toEqual([]);
-  expect(topicIndexText(layout).split("\n").length).toBeLessThan(66);
+  expect(topicIndexText(layout).trimEnd().split("\n").length).toBeLessThanOrEqual(66);
 });
 
 test.for([

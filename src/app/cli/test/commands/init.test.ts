@@ -23,6 +23,14 @@ test("init writes a template's files, and names them and the next command", asyn
   expect([exitCode, stdout]).toEqual([0, expect.stringMatching(/\nnext: npx muchado check model.ts\n$/)]);
 });
 
+test("init names the packages that a template imports, and leaves the project's package.json alone", async () => {
+  const cwd = folder({ "package.json": "{}" });
+  const { stdout } = await muchado(["init", "client"], { cwd });
+  const imported = [...read(cwd, "stock.ts").matchAll(/ from "(.*)";/g)].map(([, name]) => name);
+  expect(stdout).toContain(`\nfirst: npm install ${imported.join(" ")}\nnext: `);
+  expect(read(cwd, "package.json")).toBe("{}");
+});
+
 test.for(["Java", "JVM"])("init takes %s for the kind java", async (word) => {
   const cwd = folder();
   expect((await muchado(["init", word], { cwd })).exitCode).toBe(0);
