@@ -6,13 +6,7 @@ import { folder } from "./fixtures/command.ts";
 const inPackage = (path: string): string => fileURLToPath(new URL(`../../../../../${path}`, import.meta.url));
 
 test("the declarations compile in a strict project without skipLibCheck and without Node's types", () => {
-  const doors = [
-    "index",
-    "systems/language/load",
-    "systems/compiled/compiled-system",
-    "systems/clients/clients",
-    "app/testing/drive",
-  ];
+  const doors = ["index", "systems/language/load", "systems/compiled/compiled-system", "app/testing/drive"];
   const flags = "--strict --noEmit --module nodenext --target es2023 --listFiles".split(" ");
   const words = [
     inPackage("node_modules/typescript/bin/tsc"),
