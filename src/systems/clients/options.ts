@@ -53,7 +53,7 @@ export interface ClientOptions<S extends Services = Services> {
   readonly without?: readonly "calls-end"[];
   /** The environment of the clients. They get nothing of yours. */
   readonly env?: { readonly [name: string]: string };
-  /** A file that pins packages to install into the cache, in the format of `package-lock.json`. The project's own come first. */
+  /** A file that pins packages to install into the cache, in the format of `package-lock.json`. They come before the project's own. */
   readonly packages?: URL | string;
   /** Packages that are loaded once for all clients, because they cannot be bundled or load slowly. They must keep no state. */
   readonly shared?: readonly string[];
@@ -129,7 +129,7 @@ const OPTION_NAMES = [
   ],
 ];
 
-export const BUILT_IN_CLIENT_PROPERTIES = ["no-trap", "linearizable", "calls-end", "succeeds", "ends"];
+const BUILT_IN_CLIENT_PROPERTIES = ["no-trap", "linearizable", "calls-end", "succeeds", "ends"];
 
 /** @throws TypeError for an option that is unknown or of the wrong kind */
 export function checkClientOptions(options: ClientOptions): void {

@@ -6,7 +6,7 @@
 import type { ServiceEffects } from "./service-effects.ts";
 import type { ClientState, ClientSystemState, OpenRequest } from "./state.ts";
 
-export const MAX_LATENCY_MILLISECONDS = 1000;
+const MAX_LATENCY_MILLISECONDS = 1000;
 
 /**
  * The time until the next timer is due, or a service changes by itself; `undefined` if a timer is due already, or nothing ever will be.

@@ -13,7 +13,13 @@ import { harnessBundlePath } from "../../../nodes/hosts/javascript/setup.ts";
 import { digestOfBuildInputs } from "../../../nodes/hosts/process/toolchain.ts";
 import { bundleClientCode } from "./bundle-client.ts";
 import { markWaitingLoops } from "./loops/mark-loops.ts";
-import { type ClientBuildOutput, type ClientProcessSetup, SHARED_FILES_NAME } from "./setup.ts";
+import {
+  type ClientBuildOutput,
+  type ClientProcessSetup,
+  isFileOfPackage,
+  packageFolderOf,
+  SHARED_FILES_NAME,
+} from "./setup.ts";
 
 const setup: ClientProcessSetup = JSON.parse(readFileSync(process.argv[2]!, "utf8"));
 
@@ -26,19 +32,15 @@ async function build(): Promise<ClientBuildOutput> {
   writeAtomically(join(setup.folder, SHARED_FILES_NAME), JSON.stringify(shared));
 
   const used = sought.filter((file) => statSync(file, { throwIfNoEntry: false })?.isFile());
-  const files = used.filter((file) => packageFolderOf(file) === undefined).sort();
+  const files = used.filter((file) => !isFileOfPackage(file, setup)).sort();
   // Where a package lies depends on the installer, so that is left out.
-  const bundled = used.flatMap((file) => {
-    const folder = packageFolderOf(file);
-    return folder === undefined ? [] : digestOfBuildInputs(folder, [file], null);
-  });
+  const bundled = used
+    .filter((file) => isFileOfPackage(file, setup))
+    .map((file) => digestOfBuildInputs(packageFolderOf(file)!, [file], null));
   const choices = [bundled.sort(), versionsBelow(shared), setup.env, setup.shared, setup.closesLoops];
   const replaced = new Map(Object.entries(setup.replaced));
   return { digest: portableFilesDigest(dirname(setup.code), files, choices, { replaced }), files };
 }
-
-const packageFolderOf = (file: string): string | undefined =>
-  /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
 
 /** `name@version` of the packages of these files, and of all that they depend on. */
 function versionsBelow(files: readonly string[]): string[] {

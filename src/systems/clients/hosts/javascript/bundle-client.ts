@@ -1,7 +1,8 @@
 /** Bundles the code of a client into one function, much as for AWS Lambda: with its packages, but without the SDKs. */
 
+import { existsSync } from "node:fs";
 import { isBuiltin } from "node:module";
-import { dirname } from "node:path";
+import { dirname, isAbsolute, join } from "node:path";
 import type { Plugin } from "esbuild";
 import { type Bundle, sourceReadingPlugins } from "../../../../modelling/model/bundling/bundle-module.ts";
 import { buildWithEsbuild } from "../../../../modelling/model/bundling/bundler.ts";
@@ -31,7 +32,6 @@ export async function bundleClientCode(setup: ClientProcessSetup): Promise<Clien
     // Node runs a file even if its package says `sideEffects: false`, and knows no condition `module`.
     ignoreAnnotations: true,
     conditions: [],
-    nodePaths: setup.installed === undefined ? [] : [setup.installed],
     platform: "node",
     // Only this format allows `await` at the top level. Nothing is left to import or export, so it fits into a function.
     format: "esm",
@@ -45,7 +45,7 @@ export async function bundleClientCode(setup: ClientProcessSetup): Promise<Clien
     sourcesContent: false,
     write: false,
     logLevel: "silent",
-    plugins: [modulesOfHost(setup.shared, shared), ...sourceReadingPlugins({ files, replaced })],
+    plugins: [modulesOfHost(setup, shared), ...sourceReadingPlugins({ files, replaced })],
   });
   const textOf = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
   return {
@@ -58,17 +58,27 @@ export async function bundleClientCode(setup: ClientProcessSetup): Promise<Clien
 
 const API = "muchado/clients";
 
-/** Has the bundle ask its host for Node's modules, the shared packages and `muchado/clients`.  @param found gets the packages' files */
-function modulesOfHost(packages: readonly string[], found: Set<string>): Plugin {
+/**
+ * Has the bundle ask its host for Node's modules, the shared packages and `muchado/clients`, and takes a pinned package before the project's.
+ * @param found gets the files of the shared packages
+ */
+function modulesOfHost({ shared, installed }: ClientProcessSetup, found: Set<string>): Plugin {
   const isShared = (path: string): boolean =>
-    SDK_IMPORT.test(path) || packages.some((name) => path === name || path.startsWith(`${name}/`));
+    SDK_IMPORT.test(path) || shared.some((name) => path === name || path.startsWith(`${name}/`));
+  const isPinned = (path: string, from: string): boolean =>
+    installed !== undefined &&
+    !from.startsWith(installed) &&
+    existsSync(join(installed, /^(@[^/]+\/)?[^/]+/.exec(path)![0]));
   return {
     name: "modules-of-host",
     setup(build) {
-      build.onResolve({ filter: /^[^./]/ }, async ({ path, resolveDir, pluginData }) => {
+      build.onResolve({ filter: /^[^./]/ }, async ({ path, kind, resolveDir: from, pluginData }) => {
         if (path === API || isBuiltin(path)) return { path, namespace: ENGINE_NAMESPACE };
-        if (pluginData === found || !isShared(path)) return undefined;
-        const resolved = await build.resolve(path, { kind: "require-call", resolveDir, pluginData: found });
+        if (pluginData === found || isAbsolute(path)) return undefined;
+        const resolveDir = isPinned(path, from) ? dirname(installed!) : from;
+        const place = { resolveDir, pluginData: found };
+        if (!isShared(path)) return resolveDir === from ? undefined : build.resolve(path, { ...place, kind });
+        const resolved = await build.resolve(path, { ...place, kind: "require-call" });
         if (resolved.errors.length > 0) return undefined;
         found.add(resolved.path);
         return { path: resolved.path, namespace: ENGINE_NAMESPACE };

@@ -29,6 +29,13 @@ export interface BundleHost {
   onTurn(loop: object, variables: readonly (() => unknown)[]): void;
 }
 
+/** Whether a file is part of an installed package. The code itself may lie in one, as that of the bundled targets does. */
+export const isFileOfPackage = (file: string, { code }: Pick<ClientProcessSetup, "code">): boolean =>
+  ![undefined, packageFolderOf(code)].includes(packageFolderOf(file));
+
+export const packageFolderOf = (file: string): string | undefined =>
+  /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
+
 /** The file in the setup's folder that lists the paths of the shared packages' files. */
 export const SHARED_FILES_NAME = "shared.json";
 
