@@ -38,9 +38,10 @@ export class DataTrie<V> {
    */
   after(data: unknown): DataTrie<V> {
     if (typeof data !== "object" || data === null) return this.child(data);
+    // This comes first, since the audit's view of a list or a set throws when asked for its prototype.
+    if ("$path" in data) return this.child(PART).#afterPart(data);
     if (Object.getPrototypeOf(data) === Object.prototype) return this.child(RECORD).#afterFields(data);
     if (isHashConsed(data)) return this.child(data);
-    if ("$path" in data) return this.child(PART).#afterPart(data);
     return Array.isArray(data) ? this.child(LIST).#afterItems(data) : new DataTrie();
   }
 

@@ -1,5 +1,17 @@
 import { expect, test } from "vitest";
-import { array, check, flag, model, node, oneOf, system, withObserver } from "../../../index.ts";
+import {
+  array,
+  check,
+  flag,
+  list,
+  model,
+  node,
+  oneOf,
+  range,
+  record,
+  system,
+  withObserver,
+} from "../../../index.ts";
 
 /** One server after another leads, takes over the log that the other holds, and commits a value of its own on both. */
 const handOver = (takesOver: boolean) =>
@@ -45,6 +57,21 @@ test("an ordinary model refines the ADO by observations alone", async () => {
       expect.stringMatching(/^if members change/),
     ],
   });
+});
+
+test("a list of the state may be observed as the log", async () => {
+  const build = () =>
+    withObserver(
+      system({ log: list(record({ term: range(1, 1) }), 1) }, ({ action }) => ({
+        actions: { append: action({}, (s) => s.log.length === 0 && void s.log.push({ term: 1 })) },
+      })),
+      {
+        nodes: node(1),
+        observe: ({ log }) => ({ term: 1, leads: true, log: log as never, committed: log.length }),
+      },
+    );
+  const result = await check(model({ name: "listed", about: "", bounds: {}, system: build }));
+  expect(result).toMatchObject({ holds: true, failure: null });
 });
 
 test("an observed model whose leader drops a committed entry does not refine the ADO", async () => {
