@@ -127,6 +127,19 @@ export function diagnoseObserverViolation(why: string, observed: Observed, hasAg
   return brokenRule(why, hasAgreement && !("agreement" in wrong) ? "agreement" : undefined);
 }
 
+/**
+ * The sentence that blames `observe` for a log of a term without a leader; none for other objections. Such a log violates `log-match`
+ * when it is appended, so a search stops before the commit that {@link diagnoseObserverViolation} would explain.
+ */
+export function unledLogAdvice(why: string, { rounds, strays }: Observed): string[] {
+  const isUnled =
+    why.includes("which no node was seen to lead") ||
+    (why.includes("which no valid leader had") && rounds.length + strays.length === 0);
+  const advice =
+    "check that `observe` sets `leads`, and gives a log the term of the leader that it came from";
+  return isUnled ? [`${VIEW_IS_WRONG}: ${advice}.`] : [];
+}
+
 /** Whether the objection shows that the leader of the latest term lacks a committed entry. */
 function isLackedByLatestLeader(why: string, { rounds, strays, committed }: Observed): boolean {
   const latest = [...rounds, ...strays].toSorted((a, b) => a.round - b.round).at(-1);

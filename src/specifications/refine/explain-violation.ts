@@ -10,7 +10,12 @@ import type {
   StepsToViolation,
 } from "../../modelling/model/violation.ts";
 import { type AdoView, isAdoView } from "./ado-view.ts";
-import { diagnoseObserverViolation, diagnoseRefusedStep, faultyViewAdvice } from "./diagnosis.ts";
+import {
+  diagnoseObserverViolation,
+  diagnoseRefusedStep,
+  faultyViewAdvice,
+  unledLogAdvice,
+} from "./diagnosis.ts";
 import { explainObserverViolation } from "./explain-objection.ts";
 import { explainRefinementFailure } from "./explain-refinement.ts";
 import { inferOwnerNamePrefix, replaceNodeNamePrefix } from "./node-names.ts";
@@ -52,12 +57,14 @@ function explainByReason(
   const after = steps.at(-1)?.after ?? first;
   if (hasObserver(instance) && Object.values((after as StateWithObserver).ado.wrong).includes(why)) {
     const hasAgreement = instance.properties.some(([name]) => name === "agreement");
-    const isDiagnosed = property.kind === "refines" && !isAssumed;
+    const { ado } = after as StateWithObserver;
+    const diagnosis =
+      property.kind === "refines"
+        ? diagnoseObserverViolation(why, ado, hasAgreement)
+        : unledLogAdvice(why, ado);
     return explainObserverViolation(why)
       ?.map((sentence) => replaceNodeNamePrefix(sentence, observedNodeTypeOf(instance)?.prefix))
-      .concat(
-        isDiagnosed ? diagnoseObserverViolation(why, (after as StateWithObserver).ado, hasAgreement) : [],
-      );
+      .concat(isAssumed ? [] : diagnosis);
   }
   // A property that compares logs with the tree has no view, so it borrows that of the model's refinement.
   const candidates = property.kind === "refines" ? [property] : instance.properties.map(([, other]) => other);

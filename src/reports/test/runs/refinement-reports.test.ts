@@ -245,6 +245,20 @@ describe("a model with the observer", () => {
     ]);
   });
 
+  test.for<[string, Observation]>([
+    ["a term on each entry", { term: 1, log: [a] }],
+    ["one term on the log", { paxos: { promise: 1, leads: false, accepted: 1, log: ["a"], decided: 0 } }],
+  ])("is likely observed wrongly if nobody has led the term of a log, with %s", async ([, seen]) => {
+    expect(await diagnosisOf(observed([0, seen]), "log-match")).toEqual([
+      expect.stringMatching(/^The view is likely wrong: check that `observe` sets `leads`/),
+    ]);
+  });
+
+  test("is not called wrongly observed if a follower holds what the leader of its term never had", async () => {
+    const invented = observed([0, leads(1, [])], [1, { term: 1, log: [a] }]);
+    expect(await diagnosisOf(invented, "log-match")).toEqual([]);
+  });
+
   test("has the events of each step in the trace of any property, and the model's names in its tree", async () => {
     const lonely = observed([1, leads(1, [])], [1, leads(1, [a])], [1, leads(1, [a], 1)]);
     const { steps } = (await documentOf(lonely, "committed-on-quorum")).trace;
