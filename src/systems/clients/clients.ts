@@ -15,6 +15,7 @@ export { ABORTED, type Client, client } from "./hosts/client.ts";
 export type { ClientOptions, ClientsView, ClientTests, ClientView, Services } from "./options.ts";
 export type { DynamoDbOptions } from "./services/dynamodb/declared-tables.ts";
 export { type DynamoDbView, dynamodb } from "./services/dynamodb/dynamodb.ts";
+export { type EtcdKeyView, type EtcdOptions, type EtcdView, etcd } from "./services/etcd/etcd.ts";
 export {
   type HttpServiceOptions,
   httpService,

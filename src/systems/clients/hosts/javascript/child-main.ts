@@ -34,6 +34,7 @@ import { adaptGlobalsToClients } from "./client-world.ts";
 import { CodePlaceTracker } from "./code-places.ts";
 import { replaceFetch } from "./fetch-transport.ts";
 import { GlobalVariableSwitch } from "./global-changes.ts";
+import { replaceGrpcChannels } from "./grpc-transport.ts";
 import { replaceHttpSockets } from "./http-transport.ts";
 import { noteSharedModule, statelessObjects } from "./loops/reachable-state.ts";
 import { type ClientProcessContext, RunningClient } from "./running-client.ts";
@@ -46,6 +47,7 @@ const MAX_KEPT_CLIENTS = 400;
 const setup: ClientProcessSetup = JSON.parse(readFileSync(process.argv[2]!, "utf8"));
 const locator = new SourceLocator({ harness: setup.code, folder: setup.folder });
 const require = createRequire(setup.code);
+const send: SendRequest = (...given) => RunningClient.current!.send(...given);
 
 async function serve(): Promise<void> {
   const calls = startWatchdog(setup.callSeconds, locator);
@@ -90,7 +92,6 @@ async function replay(
 
 /** From here on, nothing in this process can reach a network or the user's environment. */
 function replaceWorld(): void {
-  const send: SendRequest = (...given) => RunningClient.current!.send(...given);
   process.env = clientEnvironment(setup.folder, setup.env);
   replaceProperties(os, { homedir: () => setup.folder });
   silenceProcessOutput();
@@ -120,11 +121,17 @@ function noteIo(attempt: Error): void {
     client.mistake ??= `the client does real I/O: it calls ${attempt.message}${locator.at(attempt)}. ${advice}`;
 }
 
+function refuse(problem: string): void {
+  RunningClient.current!.mistake ??= problem;
+}
+
 /** Shared packages load before any client exists, so that the first client sees the same as all others. */
 async function loadCode(): Promise<ClientProcessContext> {
   const load = (name: string): unknown => noteSharedModule(require(name), { isPackage: !isBuiltin(name) });
   for (const builtIn of [globalThis, timers]) noteSharedModule(builtIn, { isPackage: false });
-  for (const file of JSON.parse(readFileSync(join(setup.folder, SHARED_FILES_NAME), "utf8"))) load(file);
+  const shared: string[] = JSON.parse(readFileSync(join(setup.folder, SHARED_FILES_NAME), "utf8"));
+  replaceGrpcChannels(shared, { send, refuse });
+  for (const file of shared) load(file);
   await drainMicrotasks();
   const filename = harnessBundlePath(setup);
   const bundle = runInThisContext(`"use strict";${readFileSync(filename, "utf8")}`, { filename });
