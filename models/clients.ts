@@ -1,11 +1,13 @@
 /** Applications of published packages, as clients of services. A check installs their packages, and listing them does not. */
 
 import type { CatalogEntry } from "../src/index.ts";
+import { findings as etcd3Findings } from "./clients/etcd3/findings.ts";
 import { findings as powertoolsJsFindings } from "./clients/powertools-js/findings.ts";
 import { findingsOf } from "./entries.ts";
 
 const entries: readonly CatalogEntry[] = [
   // Each package has one line.
+  ...findingsOf(etcd3Findings, "clients/etcd3/findings"),
   ...findingsOf(powertoolsJsFindings, "clients/powertools-js/findings"),
 ];
 

@@ -1,4 +1,9 @@
-/** Leases. Each keeps the time that it has left and no deadline, so a renewal brings back an earlier state. */
+/**
+ * Leases. Each keeps the time that it has left and no deadline, so a renewal brings back an earlier state.
+ *
+ * The replies have no header. A client is known by the replies that it has had, so a revision that it never reads would multiply its
+ * histories. Code that does read it throws, and gets no wrong number.
+ */
 
 import { EtcdRefusal, type Fields, type Message } from "./messages.ts";
 import {
@@ -10,7 +15,6 @@ import {
   type KeyValue,
   keysAt,
   type Lease,
-  withHeader,
 } from "./store.ts";
 
 /** With its default election timeout, etcd raises a shorter time to this. */
@@ -24,7 +28,7 @@ export function grantLease(state: EtcdState, { ID, TTL }: Fields<"LeaseGrant">):
   const grantedSeconds = Math.max(TTL, MIN_SECONDS);
   state.leases.push({ id, grantedSeconds, leftMilliseconds: 1000 * grantedSeconds });
   state.leases.sort((a, b) => compareValues(BigInt(a.id), BigInt(b.id)));
-  return withHeader(state, { ID: id, TTL: grantedSeconds });
+  return { ID: id, TTL: grantedSeconds };
 }
 
 /** An id is never chosen twice, or a late request would reach another client's lease. */
@@ -38,30 +42,31 @@ export function revokeLease(state: EtcdState, { ID }: Fields<"LeaseRevoke">): Me
   const lease = findLease(state, ID);
   if (lease === undefined) throw new EtcdRefusal("requested lease not found");
   endLease(state, lease);
-  return withHeader(state);
+  return {};
 }
 
 /** For a lease that has ended, the reply has no error, but the time 0. */
 export function renewLease(state: EtcdState, { ID }: Fields<"LeaseKeepAlive">): Message {
   const lease = findLease(state, ID);
   if (lease) lease.leftMilliseconds = 1000 * lease.grantedSeconds;
-  return withHeader(state, { ID: String(ID), TTL: lease?.grantedSeconds ?? 0 });
+  return { ID: String(ID), TTL: lease?.grantedSeconds ?? 0 };
 }
 
 export function describeLease(state: EtcdState, { ID, keys }: Fields<"LeaseTimeToLive">): Message {
   const lease = findLease(state, ID);
-  if (lease === undefined) return withHeader(state, { ID: String(ID), TTL: -1 });
-  return withHeader(state, {
+  if (lease === undefined) return { ID: String(ID), TTL: -1 };
+  return {
     ID: lease.id,
     // etcd rounds down, and a moment has always passed.
     TTL: Math.ceil(lease.leftMilliseconds / 1000) - 1,
     grantedTTL: lease.grantedSeconds,
     keys: keys ? keysOf(state, lease).map(({ key }) => btoa(key)) : [],
-  });
+  };
 }
 
-export const listLeases = (state: EtcdState): Message =>
-  withHeader(state, { leases: byExpiry(state).map(({ id }) => ({ ID: id })) });
+export const listLeases = (state: EtcdState): Message => ({
+  leases: byExpiry(state).map(({ id }) => ({ ID: id })),
+});
 
 export const timeToNextExpiry = (state: EtcdState): number | undefined =>
   byExpiry(state)[0]?.leftMilliseconds;

@@ -27,9 +27,9 @@ export type NextEventsRequest = {
   readonly createdAt: number;
 };
 
-/** Answers a `WatchRequest`. The transport adds the id of the watch. */
+/** Answers a `WatchRequest`. The transport adds the id of the watch. As with leases, the reply to a cancellation has no header. */
 export function serveWatchRequest(state: EtcdState, message: Message): Message {
-  if (message.cancel_request !== undefined) return withHeader(state, { canceled: true });
+  if (message.cancel_request !== undefined) return { canceled: true };
   if (message.create_request === undefined) throw unsupported("a request for the progress of watches");
   const { key, range_end } = readWatch(message.create_request);
   const isEmpty = range_end !== "" && range_end !== "\0" && key >= range_end;
