@@ -1,4 +1,4 @@
-/** Four ways to add 1 to a counter in etcd. */
+/** Adds 1 to a counter in a software transaction of etcd3. */
 
 import { randomUUID } from "node:crypto";
 import { Etcd3 } from "etcd3";
@@ -20,25 +20,5 @@ export function incrementWithReceipt(): Promise<void> {
     const count = await transaction.get("count").number();
     await transaction.put("count").value(count + 1);
     await transaction.put(receipt).value("");
-  });
-}
-
-export function incrementUnderLock(): Promise<void> {
-  return etcd.lock("lock").do(async () => {
-    const count = await etcd.get("count").number();
-    await etcd.put("count").value(count + 1);
-  });
-}
-
-/** The precaution against `etcd3/unfenced-write`: etcd takes the write only while the lock still has this client's lease. */
-export function incrementWithFence(): Promise<void> {
-  const lock = etcd.lock("lock");
-  return lock.do(async () => {
-    const count = await etcd.get("count").number();
-    const { succeeded } = await etcd
-      .if("lock", "Lease", "==", await lock.leaseId())
-      .then(etcd.put("count").value(count + 1))
-      .commit();
-    if (!succeeded) throw new Error("the lock was lost");
   });
 }

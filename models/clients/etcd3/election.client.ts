@@ -4,13 +4,23 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { type Campaign, Etcd3 } from "etcd3";
 import { client } from "muchado/clients";
 
-const election = new Etcd3().election("leader");
+const etcd = new Etcd3();
+const election = etcd.election("leader");
 const name = `c${client.id}`;
 
-/** It is longer than a lease of an election, which lasts 60 seconds. */
-const PATIENCE_MILLISECONDS = 70_000;
-const POLL_MILLISECONDS = 5000;
+const PATIENCE_MILLISECONDS = 5000;
+const POLL_MILLISECONDS = 2000;
 const STAY_MILLISECONDS = 5000;
+
+/** What any other user of the cluster might do. */
+export async function writeElsewhere(): Promise<void> {
+  await etcd.put("elsewhere").value("");
+}
+
+/** As a set-up, this leaves a leader that has died, and whose lease has yet to expire. */
+export async function becomeLeader(): Promise<void> {
+  await election.campaign("former leader").wait();
+}
 
 export const takeTurn = () => leadOnce((campaign) => campaign.wait());
 

@@ -6,17 +6,19 @@ import { NPM_PACKAGES, targetsOf } from "../findings.ts";
 /** etcd3 treats both kinds of failure alike, and the second would only multiply the states. */
 const common = { packages: NPM_PACKAGES, failures: ["cut"] } satisfies Partial<ClientOptions>;
 
-const counter = {
-  ...common,
-  code: new URL("./counter.client.ts", import.meta.url),
-  services: { etcd: etcd({ keys: { count: "0" } }) },
-};
-
 const election = {
   ...common,
   code: new URL("./election.client.ts", import.meta.url),
   services: { etcd: etcd() },
 };
+
+/**
+ * The second client makes one plain request, and all others run the operation. The renewals of a lease can fall between any two
+ * replies, so each further client with a lease multiplies the states by hundreds.
+ */
+function withRival(operation: string, rival: string): ClientOptions["workload"] {
+  return ({ client }) => [[client === 2 ? rival : operation]];
+}
 
 const countOf = ({ count }: EtcdView): number => Number(count?.value);
 
@@ -26,10 +28,13 @@ const leaderOf = (keys: EtcdView): string | undefined =>
 
 const commitsTwice = targetsOf(
   {
-    ...counter,
+    ...common,
     name: "etcd3/commits-twice",
     about: "a transaction whose reply is lost conflicts with its own commit, and runs again",
+    code: new URL("./counter.client.ts", import.meta.url),
+    services: { etcd: etcd({ keys: { count: "0" } }) },
     workload: [["incrementInTransaction"]],
+    faults: { late: 0, stale: 0 },
     invariants: {
       "counted-once": ({ services, clients }) =>
         countOf(services.etcd) <= clients.flatMap(({ calls }) => calls).length || "a call has counted twice",
@@ -43,19 +48,20 @@ const nobodyElected = targetsOf(
   {
     ...election,
     name: "etcd3/nobody-elected",
-    about: "a candidate whose reply is lost waits for its own key, and all others wait behind it",
-    workload: [["takeTurn"]],
+    about: "a candidate whose reply is lost waits for its own key, and keeps that alive",
+    workload: withRival("takeTurn", "writeElsewhere"),
     requests: 40,
     // No read of an election is serializable.
     faults: { late: 0, stale: 0 },
+    without: ["calls-end"],
     invariants: {
       "elected-in-time": ({ clients }) =>
         clients.every(({ notes }) => notes.wasElected !== false) ||
-        "a candidate has waited for longer than a lease, though each leader resigns at once",
+        "a candidate is still not elected after 5 seconds",
     },
-    sometimes: { "all-elected": ({ clients }) => clients.every(({ notes }) => notes.wasElected === true) },
+    sometimes: { elected: ({ clients }) => clients.some(({ notes }) => notes.wasElected === true) },
   },
-  { about: "candidates that ask who leads", workload: [["takeTurnAndAsk"]] },
+  { about: "candidates that ask who leads", workload: withRival("takeTurnAndAsk", "writeElsewhere") },
 );
 
 const electedAfterResign = targetsOf(
@@ -63,9 +69,11 @@ const electedAfterResign = targetsOf(
     ...election,
     name: "etcd3/elected-after-resign",
     about: "a candidate that resigns while it waits is later told that it is elected",
+    setup: [["becomeLeader"]],
     workload: [["stayAWhile"]],
+    clients: 1,
     requests: 40,
-    faults: { lost: 0, late: 0, stale: 0 },
+    faults: { late: 0, stale: 0 },
     invariants: {
       "only-leader-leads": ({ services, clients }) =>
         clients.every(({ id, notes }) => !notes.leads || leaderOf(services.etcd) === `c${id}`) ||
@@ -76,23 +84,44 @@ const electedAfterResign = targetsOf(
   { about: "no listener after a resignation", workload: [["stayAndStopListening"]] },
 );
 
-const unfencedWrite = targetsOf(
+const missedEvent = targetsOf(
   {
-    ...counter,
-    name: "etcd3/unfenced-write",
-    about: "a client writes after the lease of its lock has expired, and undoes the write of the next holder",
-    workload: [["incrementUnderLock"]],
-    requests: 40,
-    faults: { lost: 0, late: 0, stale: 0, slow: 1 },
-    invariants: {
-      "no-lost-update": ({ services, clients }) =>
-        countOf(services.etcd) >=
-          clients.flatMap(({ calls }) => calls).filter((call) => "value" in call).length ||
-        "a call has returned, but is not counted",
-    },
-    sometimes: { "all-counted": ({ services, clients }) => countOf(services.etcd) === clients.length },
+    ...common,
+    name: "etcd3/missed-event",
+    about: "a watch that loses its connection while it catches up skips the events that it has not had",
+    code: new URL("./watch.client.ts", import.meta.url),
+    services: { etcd: etcd() },
+    workload: withRival("awaitReady", "setReady"),
+    faults: { late: 0, stale: 0 },
   },
-  { about: "a fence for each write", workload: [["incrementWithFence"]] },
+  { about: "a read after each connection", workload: withRival("awaitReadyAndReread", "setReady") },
 );
 
-export const findings = [...commitsTwice, ...nobodyElected, ...electedAfterResign, ...unfencedWrite];
+const unfencedWrite = targetsOf(
+  {
+    ...common,
+    name: "etcd3/unfenced-write",
+    about: "a client writes after the lease of its lock has expired, while another holds the lock",
+    code: new URL("./lock.client.ts", import.meta.url),
+    services: { etcd: etcd() },
+    workload: withRival("write", "takeLockForGood"),
+    faults: { lost: 0, late: 0, stale: 0, slow: 1 },
+    invariants: {
+      "only-holder-writes"({ services }) {
+        const { lock, writer } = services.etcd;
+        if (!lock || !writer || writer.modRevision < lock.createRevision) return true;
+        return writer.value === lock.lease || "a client has written while another holds the lock";
+      },
+    },
+    sometimes: { written: ({ services }) => services.etcd.writer !== undefined },
+  },
+  { about: "a fence for each write", workload: withRival("writeWithFence", "takeLockForGood") },
+);
+
+export const findings = [
+  ...commitsTwice,
+  ...nobodyElected,
+  ...electedAfterResign,
+  ...missedEvent,
+  ...unfencedWrite,
+];
