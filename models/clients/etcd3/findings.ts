@@ -14,7 +14,7 @@ const election = {
 
 /**
  * The second client makes one plain request, and all others run the operation. The renewals of a lease can fall between any two
- * replies, so each further client with a lease multiplies the states by hundreds.
+ * replies, so a further client with a lease makes the search far larger.
  */
 function withRival(operation: string, rival: string): ClientOptions["workload"] {
   return ({ client }) => [[client === 2 ? rival : operation]];

@@ -118,7 +118,7 @@ describe.skipIf(lacksEtcd)("through the real etcd3, the service", () => {
         "value is provided",
         "lease is provided",
         "duplicate key given in txn request",
-        "requested lease not found",
+        "requested lease not found is expired or revoked",
         "lease already exists",
         "too large lease TTL",
         "mvcc: required revision is a future revision",

@@ -116,7 +116,7 @@ function replaceWorld(): void {
 /** The refusal stays noted if the client catches its error. */
 function noteIo(attempt: Error): void {
   const client = RunningClient.current;
-  const advice = "Only requests by `http`, `https` and `fetch` reach the model's services";
+  const advice = "Only requests by `http`, `https`, `fetch` and `@grpc/grpc-js` reach the model's services";
   if (client)
     client.mistake ??= `the client does real I/O: it calls ${attempt.message}${locator.at(attempt)}. ${advice}`;
 }

@@ -2,8 +2,8 @@
  * Runs clients that are JavaScript or TypeScript, in a child process. The checker itself never loads their code.
  *
  * `build-main.ts` bundles the code and its packages, apart from the SDKs, into one function. `child-main.ts` evaluates that for each
- * client, so that clients share no module-level state. There, `running-client.ts` gives a client its inputs, `http-transport.ts` and
- * `fetch-transport.ts` take its requests from below the SDKs' retries, and `client-world.ts` has its clock and random numbers. Real I/O
+ * client, so that clients share no module-level state. There, `running-client.ts` gives a client its inputs, the files named
+ * `*-transport.ts` take its requests from below the SDKs' retries, and `client-world.ts` has its clock and random numbers. Real I/O
  * is refused, as for nodes. `loops` notices when a client that polls is back where it was.
  */
 
