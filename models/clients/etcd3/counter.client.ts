@@ -7,7 +7,7 @@ const etcd = new Etcd3();
 
 export function incrementInTransaction(): Promise<void> {
   return etcd.stm().transact(async (transaction) => {
-    const count = await transaction.get("count").number();
+    const count = (await transaction.get("count").number()) ?? 0;
     await transaction.put("count").value(count + 1);
   });
 }
@@ -17,7 +17,7 @@ export function incrementWithReceipt(): Promise<void> {
   const receipt = `receipts/${randomUUID()}`;
   return etcd.stm().transact(async (transaction) => {
     if (await transaction.get(receipt).exists()) return;
-    const count = await transaction.get("count").number();
+    const count = (await transaction.get("count").number()) ?? 0;
     await transaction.put("count").value(count + 1);
     await transaction.put(receipt).value("");
   });

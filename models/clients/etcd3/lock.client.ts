@@ -7,7 +7,7 @@ const etcd = new Etcd3();
 export function write(): Promise<void> {
   const lock = etcd.lock("lock");
   return lock.do(async () => {
-    await etcd.put("writer").value(await lock.leaseId());
+    await etcd.put("writer").value((await lock.leaseId())!);
   });
 }
 
@@ -15,7 +15,7 @@ export function write(): Promise<void> {
 export function writeWithFence(): Promise<void> {
   const lock = etcd.lock("lock");
   return lock.do(async () => {
-    const lease = await lock.leaseId();
+    const lease = (await lock.leaseId())!;
     const fenced = etcd.if("lock", "Lease", "==", lease).then(etcd.put("writer").value(lease));
     if (!(await fenced.commit()).succeeded) throw new Error("the lock is lost");
   });

@@ -36,7 +36,7 @@ describe.skipIf(!isLong)("a client of etcd3", () => {
     expect(await endsOf(code, { lost: 1 })).toEqual([
       "14 UNAVAILABLE: Connection dropped",
       "4 DEADLINE_EXCEEDED: Deadline exceeded",
-      "5 NOT_FOUND: etcdserver: requested lease not found",
+      "Lease 5 NOT_FOUND: etcdserver: requested lease not found is expired or revoked",
     ]);
   });
 
