@@ -60,7 +60,10 @@ export function nextEvents(state: EtcdState, request: NextEventsRequest): Messag
   if (changes.length === 0) return undefined;
   const revision = Math.max(request.createdAt, changes[0]!.mod_revision);
   const eventOf = (change: Change): Message => {
-    const before = watch.prev_kv ? keyAt(state, change.key, change.mod_revision - 1) : undefined;
+    // A transaction can delete a key and create it again. The creation then has no earlier value.
+    const isCreation = change.create_revision === change.mod_revision;
+    const before =
+      watch.prev_kv && !isCreation ? keyAt(state, change.key, change.mod_revision - 1) : undefined;
     const event = { type: typeOf(change), kv: keyValueMessage(change) };
     return before ? { ...event, prev_kv: keyValueMessage(before) } : event;
   };
