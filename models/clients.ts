@@ -4,6 +4,7 @@ import type { CatalogEntry } from "../src/index.ts";
 import dynamodbAutoincrement from "./clients/dynamodb-autoincrement/dynamodb-autoincrement.ts";
 import { findings as dynamodbLockFindings } from "./clients/dynamodb-lock/findings.ts";
 import { findings as dynamodbLockClientFindings } from "./clients/dynamodb-lock-client/findings.ts";
+import { findings as etcd3Findings } from "./clients/etcd3/findings.ts";
 import { findings as powertoolsJsFindings } from "./clients/powertools-js/findings.ts";
 import { entry, findingsOf } from "./entries.ts";
 
@@ -11,6 +12,7 @@ const entries: readonly CatalogEntry[] = [
   entry("protocol", dynamodbAutoincrement, "clients/dynamodb-autoincrement/dynamodb-autoincrement", []),
   ...findingsOf(dynamodbLockFindings, "clients/dynamodb-lock/findings"),
   ...findingsOf(dynamodbLockClientFindings, "clients/dynamodb-lock-client/findings"),
+  ...findingsOf(etcd3Findings, "clients/etcd3/findings"),
   ...findingsOf(powertoolsJsFindings, "clients/powertools-js/findings"),
 ];
 
