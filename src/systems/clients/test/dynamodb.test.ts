@@ -272,6 +272,17 @@ test("a table that a client creates is described, takes items, and cannot be cre
   expect(session.itemsOf("records")).toEqual([{ id: "1" }]);
 });
 
+test("a library may set a time to live, which stays off", () => {
+  const session = start();
+  const TimeToLiveSpecification = { AttributeName: "expires", Enabled: true };
+  expect(session.send("UpdateTimeToLive", { TableName: "records", TimeToLiveSpecification })).toEqual({
+    TimeToLiveSpecification,
+  });
+  expect(session.send("DescribeTimeToLive", { TableName: "records" })).toEqual({
+    TimeToLiveDescription: { TimeToLiveStatus: "DISABLED" },
+  });
+});
+
 test.for<[string, string, unknown]>([
   [
     'table "record": add it to `tables`, which has events, records',

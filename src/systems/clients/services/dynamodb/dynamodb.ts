@@ -14,7 +14,7 @@ import { batchGetItem, getItem, transactGetItems } from "./reads.ts";
 import { isRecord, mapRecord, type Named, ownValue } from "./records.ts";
 import { Refusal } from "./refusal.ts";
 import type { DynamoDbState } from "./table.ts";
-import { createTable, describeTable } from "./table-operations.ts";
+import { createTable, describeTable, describeTimeToLive, updateTimeToLive } from "./table-operations.ts";
 import { itemTexts, replyText, requestText } from "./texts.ts";
 import { batchWriteItem, cancellation, transactWriteItems, writeItem } from "./writes.ts";
 
@@ -36,6 +36,8 @@ const OPERATIONS: Named<(state: DynamoDbState, json: unknown) => object> = {
   TransactWriteItems: transactWriteItems,
   DescribeTable: describeTable,
   CreateTable: createTable,
+  DescribeTimeToLive: describeTimeToLive,
+  UpdateTimeToLive: updateTimeToLive,
 };
 
 /**
@@ -66,7 +68,9 @@ function serve(state: DynamoDbState, request: HttpRequest): HttpReply {
   const name = operationOf(request);
   const operation = ownValue(OPERATIONS, name);
   if (operation === undefined) {
-    throw new UnsupportedRequestError(`the model of DynamoDB does not support the operation ${name}`);
+    throw new UnsupportedRequestError(
+      `the model of DynamoDB does not support the operation ${name}; docs/reference/dynamodb.md lists what it does`,
+    );
   }
   const json = decodeBody(request);
   if (json === undefined) {

@@ -1,4 +1,4 @@
-/** CreateTable and DescribeTable, which some libraries send when they start. A table is active at once. */
+/** The operations on tables that some libraries send when they start. A table is active at once. */
 
 import { UnsupportedRequestError } from "../service.ts";
 import { RequestParameters } from "./parameters.ts";
@@ -38,6 +38,24 @@ export function describeTable(state: DynamoDbState, json: unknown): object {
   if (table === undefined)
     throw new Refusal("ResourceNotFoundException", `Requested resource not found: ${name}`);
   return { Table: descriptionOf(name, table) };
+}
+
+/** No item ever expires here, so the time to live is always off. */
+export function describeTimeToLive(state: DynamoDbState, json: unknown): object {
+  describeTable(state, json);
+  return { TimeToLiveDescription: { TimeToLiveStatus: "DISABLED" } };
+}
+
+/** AWS may take days to delete an item that has expired, so a request to do so changes nothing here. */
+export function updateTimeToLive(state: DynamoDbState, json: unknown): object {
+  const parameters = new RequestParameters("UpdateTimeToLive", json, [
+    "TableName",
+    "TimeToLiveSpecification",
+  ]);
+  describeTable(state, { TableName: tableNameIn(parameters) });
+  return {
+    TimeToLiveSpecification: (json as { readonly TimeToLiveSpecification?: unknown }).TimeToLiveSpecification,
+  };
 }
 
 export function createTable(state: DynamoDbState, json: unknown): object {
