@@ -176,7 +176,7 @@ function clientSystem(
         Object.values((state as ClientsDraft).spent ?? {}).reduce((sum, count) => sum + count, 0),
     } as never;
   }) as System<unknown>;
-  noteForeignCode(fields.now, host, services);
+  noteForeignCode(fields.now, host, [...services.map(({ service }) => service), object ?? {}]);
   setGeneratedSystemHooks(made, {
     runsClients: true,
     summarize: (before, { label }) =>
@@ -225,9 +225,9 @@ function runSetup(
 }
 
 /** Tells certificates, `--watch` and the verdict about the code that the model runs from outside its module. */
-function noteForeignCode(part: AnySchemaType, host: ClientHost, services: readonly NamedService[]): void {
+function noteForeignCode(part: AnySchemaType, host: ClientHost, definedInFiles: readonly object[]): void {
   const { digest, files, assumptions } = host.prepare();
-  const ofServices = services.flatMap(({ service }) => service.files ?? []);
+  const ofServices = definedInFiles.flatMap((one: Pick<Service, "files">) => one.files ?? []);
   for (const file of [...files, ...ofServices]) foreignCodeFiles.add(file);
   attachForeignCodeDigest(
     part,

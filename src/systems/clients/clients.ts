@@ -13,6 +13,7 @@
 export { clientModel } from "./client-model.ts";
 export { ABORTED, type Client, client } from "./hosts/client.ts";
 export type { ClientOptions, ClientsView, ClientTests, ClientView, Services } from "./options.ts";
+export { adoObject, adoService } from "./services/ado-service.ts";
 export type { DynamoDbOptions } from "./services/dynamodb/declared-tables.ts";
 export { type DynamoDbView, dynamodb } from "./services/dynamodb/dynamodb.ts";
 export {

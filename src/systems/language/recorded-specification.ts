@@ -46,6 +46,50 @@ export function readImportedSources(
   return texts;
 }
 
+/** An ADO that is called from outside its program, with the forms in which its values are written there. */
+export interface RecordedAdo {
+  readonly ado: CompiledAdo;
+  readonly forms: ReadonlyMap<string, MethodHistoryCodecs>;
+  /** In the order of the ADO's fields. */
+  readonly fieldForms: readonly (readonly [string, HistoryValueCodec])[];
+}
+
+export interface RecordedAdoOptions {
+  readonly file: string;
+  readonly source: string;
+  /** If no name is given, the program must have one ADO. */
+  readonly name: string | undefined;
+  /** What errors say that the ADO is needed as. */
+  readonly role: "specification" | "service";
+  readonly readFile?: ReadFile | undefined;
+}
+
+/** Compiles an ADO of a program for calls from outside.  @throws NoSpecification */
+export function loadRecordedAdo({ file, source, name, role, readFile }: RecordedAdoOptions): RecordedAdo {
+  const read = parseAndCheckProgram(source, file, readFile);
+  if (!("typed" in read) || read.errors.length > 0) throw new NoSpecification(formatErrors(read.errors));
+  // The calls come from outside, so those of the program tell nothing about types.
+  const typed = { ...read.typed, uses: [] };
+  const chosen = chosenAdo(typed, { file, name, role });
+  const { declaration, methods, open, fields } = typed.ados.get(chosen)!;
+  refuseMismatches(typed, declaration);
+  const anyField = declaration.fields.find((field) => field.initial.kind === "any");
+  if (anyField !== undefined) {
+    const { line, column } = anyField.initial.span;
+    throw new NoSpecification(
+      `${fileContainingSpan(typed.program, anyField.initial.span)}:${line}:${column}: a ${role} begins in one state, and \`${anyField.name.text}\` of ${chosen} may begin as anything; give it a value`,
+    );
+  }
+  const substitution = new Map(open.map((key) => [key, typed.unifier.fresh()]));
+  return {
+    ado: compileAdo(typed, { ado: chosen, substitution }, allConstants(typed, new Map())),
+    forms: new Map(
+      [...methods].map(([method, signature]) => [method, methodHistoryCodecsOf(typed, signature)]),
+    ),
+    fieldForms: [...fields].map(([field, type]) => [field, historyValueCodecOf(typed, type)] as const),
+  };
+}
+
 /** The ADO `name` of a program as something to compare recorded histories with; if no name is given, the only one.
  *  @throws NoSpecification */
 export function loadAdoSpecification(
@@ -54,30 +98,11 @@ export function loadAdoSpecification(
   name: string | undefined,
   readFile?: ReadFile,
 ): Specification {
-  const read = parseAndCheckProgram(source, file, readFile);
-  if (!("typed" in read) || read.errors.length > 0) throw new NoSpecification(formatErrors(read.errors));
-  // The calls come from the history, so those of the program tell nothing about types.
-  const typed = { ...read.typed, uses: [] };
-  const chosen = chosenAdo(file, typed, name);
-  const { declaration, methods, open, fields } = typed.ados.get(chosen)!;
-  refuseMismatches(typed, declaration);
-  const anyField = declaration.fields.find((field) => field.initial.kind === "any");
-  if (anyField !== undefined) {
-    const { line, column } = anyField.initial.span;
-    throw new NoSpecification(
-      `${fileContainingSpan(typed.program, anyField.initial.span)}:${line}:${column}: a specification begins in one state, and \`${anyField.name.text}\` of ${chosen} may begin as anything; give it a value`,
-    );
-  }
-  const substitution = new Map(open.map((key) => [key, typed.unifier.fresh()]));
-  const ado = compileAdo(typed, { ado: chosen, substitution }, allConstants(typed, new Map()));
-  const forms = new Map(
-    [...methods].map(([method, signature]) => [method, methodHistoryCodecsOf(typed, signature)]),
-  );
+  const { ado, forms, fieldForms } = loadRecordedAdo({ file, source, name, role: "specification", readFile });
   const object = recordedObject(ado, forms);
-  const fieldForms = [...fields].map(([field, type]) => [field, historyValueCodecOf(typed, type)] as const);
   return {
-    name: `${file}:${chosen}`,
-    about: `the object ${chosen}, its methods run one at a time`,
+    name: `${file}:${ado.name}`,
+    about: `the object ${ado.name}, its methods run one at a time`,
     object,
     startingAt: (value) => ({ ...object, initial: stateWith(object.initial, fieldForms, value) }),
     recording: recordingOf(
@@ -98,9 +123,12 @@ function refuseMismatches({ mismatches, unifier }: TypedProgram, ado: AdoDeclara
   if (wrong.length > 0) throw new NoSpecification(formatErrors(wrong.map(({ warning }) => warning)));
 }
 
-function chosenAdo(file: string, { ados, dapps }: TypedProgram, name: string | undefined): string {
+function chosenAdo(
+  { ados, dapps }: TypedProgram,
+  { file, name, role }: Omit<RecordedAdoOptions, "source">,
+): string {
   const known = [...ados.keys()];
-  if (known.length === 0) throw new NoSpecification(`${file}: it has no ADO, and a specification is one`);
+  if (known.length === 0) throw new NoSpecification(`${file}: it has no ADO, and a ${role} is one`);
   if (name === undefined) {
     if (known.length === 1) return known[0]!;
     throw new NoSpecification(
@@ -110,7 +138,7 @@ function chosenAdo(file: string, { ados, dapps }: TypedProgram, name: string | u
   if (ados.has(name)) return name;
   if (dapps.has(name)) {
     throw new NoSpecification(
-      `${file}: ${name} is an application, and a specification is an ADO; it has ${list(known)}`,
+      `${file}: ${name} is an application, and a ${role} is an ADO; it has ${list(known)}`,
     );
   }
   const suggestion = didYouMean(name, known);
@@ -154,7 +182,7 @@ function normalizeValues(
 }
 
 /** The object with arguments and results as they are recorded; the caller stands before the arguments. */
-function recordedObject(
+export function recordedObject(
   ado: CompiledAdo,
   forms: ReadonlyMap<string, MethodHistoryCodecs>,
 ): SequentialObject<readonly Value[]> {

@@ -26,6 +26,8 @@ export interface MethodCall {
   readonly service: string;
   readonly method: string;
   readonly args: readonly Json[];
+  /** The number of the client that calls. Only a service with `needsCaller` gets it. */
+  readonly caller?: number;
 }
 
 export interface HttpReply {
@@ -67,6 +69,8 @@ export interface Service<State = unknown, View = unknown, Request = ServiceReque
   conflictReply?(request: Request): Reply | undefined;
   /** The kinds of failure that its clients can tell apart; by default all. */
   readonly failures?: readonly FailureKind[];
+  /** Whether the effect of a call depends on who makes it. Other calls stay anonymous, which keeps more states equal. */
+  needsCaller?(request: Request): boolean;
   /** Whether the request changes nothing in any state. Only a saving: `false` is always right. */
   isReadOnly?(request: Request): boolean;
   /** Whether the request is a read that may be answered from an earlier state. */

@@ -104,7 +104,7 @@ export class ClientReactions {
     const isOpen = ({ id }: { readonly id: number }): boolean => !closed.includes(id);
     const sent = requests.map((one) => ({
       ...one,
-      service: this.#rules.services.indexFor(one.request),
+      ...this.#rules.services.address(one.request, client.id),
       age: 0,
     }));
     const started = timers.map((timer) => ({ ...timer, left: timer.delay }));

@@ -42,10 +42,13 @@ export class ServiceEffects {
     this.#numbers = numbers;
   }
 
-  /** The index of the service that a request is for.  @throws HostError if there is none */
-  indexFor(request: ServiceRequest): number {
+  /** A client's request with the service that it is for.  @throws HostError if there is none */
+  address(request: ServiceRequest, caller: number): AddressedRequest {
     const index = this.all.findIndex(({ name, service }) => service.accepts(request, name));
-    if (index >= 0) return index;
+    if (index >= 0) {
+      const isSigned = request.kind === "call" && this.all[index]!.service.needsCaller?.(request);
+      return { service: index, request: isSigned ? { ...request, caller } : request };
+    }
     const names = this.all.map(({ name }) => name).join(", ");
     const what =
       request.kind === "http"

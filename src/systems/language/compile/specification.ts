@@ -79,7 +79,8 @@ export function writesFields({ instructions, owned }: ControlFlowGraph): boolean
   return instructions.some((instruction) => instruction.kind === "set" && instruction.slot < owned);
 }
 
-function readsTerm({ instructions }: ControlFlowGraph, kind: "me" | "request"): boolean {
+/** Whether a method uses the number of its client, or the identity of its call. */
+export function readsTerm({ instructions }: ControlFlowGraph, kind: "me" | "request"): boolean {
   const isIn = (term: Term): boolean => term.kind === kind || directSubterms(term).some(isIn);
   return instructions.some((instruction) => termsOfInstruction(instruction).some(isIn));
 }
