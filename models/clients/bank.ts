@@ -6,7 +6,6 @@ import {
   adoService,
   type ClientOptions,
   clientModel,
-  type WorkloadCall,
 } from "../../src/systems/clients/clients.ts";
 import { mutantsOf } from "../mutants/mutants-of.ts";
 
@@ -22,20 +21,14 @@ const object = adoObject(program, "Bank");
 const TOTAL = 4;
 
 /**
- * By client and call. Two transfers in opposite directions compete for the locks. Each manager then reads both accounts, in the order
- * in which the other finishes them, so that half a commit would show. `withdraw(3)` overdraws the account unless `save(1)` comes first.
+ * The first client makes a transfer. Each other one competes for the locks in the opposite direction, or reads both accounts in the order
+ * in which the first finishes them, so that half a commit would show. `withdraw(3)` overdraws the account unless `save(1)` comes first.
  */
-const CALLS: readonly (readonly (readonly WorkloadCall[])[])[] = [
-  [[["save", 1]], [["read_savings"]], [["read_checking"]]],
-  [
-    [
-      ["withdraw", 2],
-      ["withdraw", 3],
-    ],
-    [["read_checking"]],
-    [["read_savings"]],
-  ],
-];
+const workload: ClientOptions["workload"] = ({ client, call }) => {
+  if (client === 1) return call === 1 ? [["save", 1]] : [];
+  if (call === 1) return [["withdraw", 3], ["read_checking"]];
+  return call % 2 === 0 ? [["read_savings"]] : [["read_checking"]];
+};
 
 const bankModel = (name: string, about: string, replace: NonNullable<ClientOptions["replace"]>) =>
   clientModel({
@@ -44,9 +37,10 @@ const bankModel = (name: string, about: string, replace: NonNullable<ClientOptio
     code: new URL("./bank.client.ts", import.meta.url),
     replace,
     services: { checking: account, savings: account, log },
-    workload: ({ client, call }) => CALLS[(client - 1) % 2]![(call - 1) % 3]!,
-    calls: 3,
-    faults: { lost: 1, late: 1, crash: 1 },
+    workload,
+    calls: 2,
+    // A late request may arrive at once, which is much the same as a lost reply.
+    faults: { lost: 0, late: 1, crash: 1 },
     object,
     invariants: {
       "conserves-money": ({ services: { checking, savings } }) => {

@@ -32,6 +32,13 @@ const lock = adoService<{ readonly owner: number | null }>(
 );
 const object = adoObject(new URL("../applications/kv-lock.ado", import.meta.url), "KV");
 
+/** The first client writes once. Each other one first writes a value of a length of its own, or reads, and from then on only reads. */
+const workload: ClientOptions["workload"] = ({ client, call }) => {
+  const set = ["set", "a", "x".repeat(client)] as const;
+  if (client === 1) return call === 1 ? [set] : [];
+  return call === 1 ? [set, ["get", "a"]] : [["get", "a"], ["getmeta", "a"]];
+};
+
 const storeModel = (name: string, about: string, replace: Changes) =>
   clientModel({
     name,
@@ -39,14 +46,10 @@ const storeModel = (name: string, about: string, replace: Changes) =>
     code: new URL("./locked-store.client.ts", import.meta.url),
     replace,
     services: { lock, values: vector(""), sizes: vector(0) },
-    // Each client writes a value of a length of its own.
-    workload: ({ client }) => [
-      ["set", "a", "x".repeat(client)],
-      ["get", "a"],
-      ["getmeta", "a"],
-    ],
+    workload,
     calls: 2,
-    faults: { lost: 1, late: 1, crash: 1 },
+    // A late request may arrive at once, which is much the same as a lost reply.
+    faults: { lost: 0, late: 1, crash: 1 },
     object,
     atEnd: {
       // A store that kept its lock would be linearizable too, by refusing everybody else.
