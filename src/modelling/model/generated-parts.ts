@@ -4,9 +4,11 @@
  */
 
 import type { BlackBoxNodes } from "./black-box.ts";
+import type { ParameterValues } from "./choice.ts";
 import { type Instance, systemOf } from "./instance.ts";
-import type { System } from "./model.ts";
+import type { Model, System } from "./model.ts";
 import type { PackedStepsFactory } from "./packed-steps.ts";
+import type { StepRole } from "./step-role.ts";
 import type { StepSummarizer } from "./step-summary.ts";
 
 export interface GeneratedSystemHooks {
@@ -18,6 +20,33 @@ export interface GeneratedSystemHooks {
   readonly blackBox?: BlackBoxNodes;
   /** Whether its steps run the code of clients, for which each thread must start a process. */
   readonly runsClients?: boolean;
+  readonly clientCode?: ClientCode;
+  /** The role of a step of clients, from the name of its action and its plain states. */
+  roleOf?(action: string, before: object, after: object): Omit<StepRole, "action">;
+  /** How a diagram shows a step that is taken in the plain state `before`, where its changes do not tell that. */
+  trafficOf?(before: object, choice: ParameterValues): StepTraffic;
+}
+
+/** The user's own code that clients run. */
+export interface ClientCode {
+  /** The text of each file, by its absolute path. Installed packages are left out. */
+  texts(): ReadonlyMap<string, string>;
+  /** The names of the exported functions that the workload and the set-up call. */
+  readonly operations: readonly string[];
+  /** The model with these texts in place of their files. `close` ends the process that it has started. */
+  modelWith(texts: ReadonlyMap<string, string>): { readonly model: Model; close(): void };
+}
+
+export interface StepTraffic {
+  /** Where the step happens, the acting node first. */
+  readonly nodes: readonly string[];
+  /** The messages that set out or arrive. Equal messages of one network arrive in the order of their sending. */
+  readonly transfers: readonly {
+    readonly kind: "sent" | "received";
+    readonly network: string;
+    readonly message: string;
+    readonly node: string;
+  }[];
 }
 
 /** The parts are right only for the system's own actions. The field is therefore not enumerable, and `{ ...system, actions }` lacks it. */
@@ -38,6 +67,9 @@ export const blackBoxOf = (instance: Instance): BlackBoxNodes | undefined =>
 /** Whether an instance is a system of `muchado/clients`. */
 export const runsClientCode = (instance: Instance): boolean =>
   generatedSystemHooksOf(instance).runsClients === true;
+
+export const clientCodeOf = (instance: Instance): ClientCode | undefined =>
+  generatedSystemHooksOf(instance).clientCode;
 
 /** The faults that a run could name and does not. They have no budget, not even 0. */
 export const unrequestedFaultNames = (instance: Instance): string[] =>

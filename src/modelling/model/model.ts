@@ -214,6 +214,8 @@ export interface Bound {
   readonly isOptional?: boolean;
   /** Whether it only leaves out runs: none at 0, and from 1 on the fewer, the larger it is. A sweep tries it where a search is costly. */
   readonly isRestriction?: boolean;
+  /** Whether it only cuts off runs that are too long. Sweeps and mutants raise it only if the `account` of a run lists it as `usedUp`. */
+  readonly isCutOff?: boolean;
 }
 
 /** A family of systems, one for each choice of bounds. */

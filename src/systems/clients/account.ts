@@ -83,6 +83,7 @@ export class ClientAccount {
     const isVacuous = failing.length === operations.length;
     return {
       vacuous: isVacuous ? doubts : [],
+      ...(cuts.length > 0 && { usedUp: ["requests"] }),
       remarks: [
         ...(cuts.length > 0
           ? [verdictRemarkText("cut-calls", { most: requests, names: cuts.join(", ") })]

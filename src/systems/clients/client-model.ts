@@ -1,22 +1,24 @@
 /** Builds a model of clients and services. `clientModel` checks the options once, and `clientSystem` joins the parts at given bounds. */
 
+import { readFileSync } from "node:fs";
 import { dirname } from "node:path";
 import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { portableFilesDigest } from "../../base/toolchain/source-digest.ts";
 import {
   attachForeignCodeDigest,
+  foreignCallHooks,
   foreignCodeFiles,
   noteForeignAssumptions,
 } from "../../modelling/model/foreign-code.ts";
-import { setGeneratedSystemHooks } from "../../modelling/model/generated-parts.ts";
+import { type ClientCode, setGeneratedSystemHooks } from "../../modelling/model/generated-parts.ts";
 import type { Model, System, Vocabulary } from "../../modelling/model/model.ts";
 import { system } from "../../modelling/model/vocabulary.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { HostError } from "../nodes/hosts/host.ts";
 import { sequentialObjectOf } from "../nodes/node-bounds.ts";
 import { ClientAccount } from "./account.ts";
-import type { ClientHost } from "./hosts/client-host.ts";
+import type { ClientCodeOptions, ClientHost } from "./hosts/client-host.ts";
 import { javascriptClientHost } from "./hosts/javascript/javascript-host.ts";
 import {
   type ClientOptions,
@@ -28,6 +30,8 @@ import {
 import { clientProperties } from "./properties.ts";
 import { FAILURE_KINDS, type Service } from "./services/service.ts";
 import { type ClientsDraft, clientStateFields } from "./state-fields.ts";
+import { clientStepRole } from "./step-roles.ts";
+import { clientStepTraffic } from "./step-traffic.ts";
 import { ClientCallObserver } from "./steps/call-observer.ts";
 import { ClientReactions } from "./steps/client-reactions.ts";
 import {
@@ -57,6 +61,14 @@ const DEFAULT_BUDGETS = { fails: 0, lost: 1, late: 1, crash: 0, outage: 0, slow:
 export function clientModel<const S extends Services>(given: ClientOptions<S>): Model {
   const options = given as unknown as ClientOptions;
   checkClientOptions(options);
+  return modelAndProcessOf(options, {}).model;
+}
+
+/** @param replaced the texts to run in place of their files */
+function modelAndProcessOf(
+  options: ClientOptions,
+  replaced: ClientCodeOptions["replaced"],
+): ReturnType<ClientCode["modelWith"]> {
   const {
     name,
     about = "clients of services with partial failures",
@@ -67,11 +79,11 @@ export function clientModel<const S extends Services>(given: ClientOptions<S>): 
   } = options;
   let host: ClientHost | undefined;
   const preparedHost = (): ClientHost => {
-    host ??= javascriptClientHost(codeOptionsOf(options));
+    host ??= javascriptClientHost(withTexts(codeOptionsOf(options), replaced));
     host.prepare();
     return host;
   };
-  return {
+  const model: Model = {
     name,
     about,
     ...(expected && { expected }),
@@ -84,6 +96,7 @@ export function clientModel<const S extends Services>(given: ClientOptions<S>): 
         simulated: Math.max(requests, 200),
         min: 1,
         max: 10_000,
+        isCutOff: true,
         about: "requests and timers of a call, after which it is cut off",
       },
     },
@@ -95,6 +108,17 @@ export function clientModel<const S extends Services>(given: ClientOptions<S>): 
         ...budgets,
       }),
   };
+  return { model, close: () => host?.endProcess() };
+}
+
+const withTexts = (code: ClientCodeOptions, texts: ClientCodeOptions["replaced"]): ClientCodeOptions => ({
+  ...code,
+  replaced: { ...code.replaced, ...texts },
+});
+
+function clientTextsOf(options: ClientOptions, host: ClientHost): Map<string, string> {
+  const { replaced } = codeOptionsOf(options);
+  return new Map(host.prepare().files.map((file) => [file, replaced[file] ?? readFileSync(file, "utf8")]));
 }
 
 function clientSystem(
@@ -150,8 +174,11 @@ function clientSystem(
   const made = system(fields, (given) => {
     const words = given as unknown as Vocabulary<ClientsDraft>;
     const transition = (kind: ClientStepKind) => {
-      const choose = (s: ClientsDraft) =>
-        steps.of(kind, read(s), staleReadsLeft(s) > Number(kind === "stale"));
+      const choose = (s: ClientsDraft) => {
+        // A sweep counts its work, and these steps cost far more than compiled ones.
+        foreignCallHooks.onCall(0);
+        return steps.of(kind, read(s), staleReadsLeft(s) > Number(kind === "stale"));
+      };
       return {
         ...words.action({ move: words.chosen(choose, (move) => writer.label(move)) }, (s, { move }) =>
           write(s, move.after),
@@ -177,6 +204,19 @@ function clientSystem(
   noteForeignCode(fields.now, host, [...services.map(({ service }) => service), object ?? {}]);
   setGeneratedSystemHooks(made, {
     runsClients: true,
+    clientCode: {
+      texts: () => clientTextsOf(options, host),
+      operations: [...operations, ...(options.setup ?? []).map(([operation]) => operation)],
+      modelWith: (texts) => modelAndProcessOf(options, Object.fromEntries(texts)),
+    },
+    roleOf: (kind, before, after) =>
+      clientStepRole(services, {
+        kind: kind as ClientStepKind,
+        before: read(before as ClientsDraft),
+        after: read(after as ClientsDraft),
+      }),
+    trafficOf: (before, { move }) =>
+      clientStepTraffic({ services, writer }, read(before as ClientsDraft), move as ClientStep),
     summarize: (before, { label }) =>
       writer.summarize(read(before as ClientsDraft), label.choice.move as ClientStep),
   });

@@ -61,13 +61,13 @@ export function subsumesBounds(
   other: Pick<Violation, "bounds" | "faults">,
 ): boolean {
   const isIncluded = (name: string): boolean => {
-    const { isRestriction, runsOut, isOptional } = model.bounds[name] ?? {};
+    const { isRestriction, runsOut, isOptional, isCutOff } = model.bounds[name] ?? {};
     // A run leaves out what is off.
     const own = bounds[name] ?? 0;
     const then = other.bounds[name] ?? 0;
     if (isRestriction) return own === 0 || (then > 0 && own >= then);
     // A feature that is switched on may make it another system.
-    return runsOut && !(isOptional && then === 0) ? own >= then : own === then;
+    return (runsOut || isCutOff) && !(isOptional && then === 0) ? own >= then : own === then;
   };
   return (
     Object.keys({ ...bounds, ...other.bounds }).every(isIncluded) &&

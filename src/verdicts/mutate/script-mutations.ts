@@ -20,7 +20,13 @@ import {
   sortDistinctEdits,
   sourcePlaceAtOffset,
 } from "./mutation.ts";
-import { memberKey, propertySyntaxNodes, type StepFunctions, systemSyntaxNodes } from "./system-code.ts";
+import {
+  clientSyntaxNodes,
+  memberKey,
+  propertySyntaxNodes,
+  type StepFunctions,
+  systemSyntaxNodes,
+} from "./system-code.ts";
 
 /** The mutations of the files of a model.  @param without functions to leave out */
 export function scriptMutations(
@@ -33,6 +39,26 @@ export function scriptMutations(
   return scripts.flatMap(({ source, tree }) => {
     const nodes = allSyntaxNodesIn(tree).filter((node) => system.has(node));
     return sortDistinctEdits(editsAmong(source.text, nodes)).map((edit) => ({ ...edit, source }));
+  });
+}
+
+/**
+ * The mutations of the files that clients run, each with whether one of the `operations` can lead to it. Unlike in a model, an
+ * `if (…) throw …` is part of the system here.
+ */
+export function clientMutations(
+  scripts: readonly ParsedScript[],
+  operations: readonly string[],
+): { readonly mutation: Mutation; readonly isCalled: boolean }[] {
+  const { all, called } = clientSyntaxNodes(treesOf(scripts), operations);
+  return scripts.flatMap(({ source, tree }) => {
+    const editsIn = (nodes: ReadonlySet<AnyNode>): MutationEdit[] =>
+      allSyntaxNodesIn(tree).flatMap((node) => (nodes.has(node) ? editsOf(source.text, node) : []));
+    const reached = new Set(editsIn(called).map(({ start }) => start));
+    return sortDistinctEdits(editsIn(all)).map((edit) => ({
+      mutation: { ...edit, source },
+      isCalled: reached.has(edit.start),
+    }));
   });
 }
 
@@ -82,7 +108,7 @@ function editsOf(text: string, node: AnyNode): MutationEdit[] {
     case "ExpressionStatement":
       return [dropStatement(node)];
     case "IfStatement": {
-      const leaves = /^(Return|Break|Continue)Statement$/.test(endOf(node)?.type ?? "");
+      const leaves = /^(Return|Break|Continue|Throw)Statement$/.test(endOf(node)?.type ?? "");
       const edits = dropGuard({ condition: node.test, leaves, hasElse: Boolean(node.alternate) });
       // Each part of a compound guard is dropped by itself.
       const operator = node.test.type === "LogicalExpression" ? node.test.operator : undefined;

@@ -62,6 +62,45 @@ export function systemSyntaxNodes(
   return reachedFrom(roots, candidates, modules);
 }
 
+/**
+ * The syntax nodes in the modules that clients run, without types and without what only tells of a run. Those are `called` that the
+ * operations or the loading of a module can lead to.
+ */
+export function clientSyntaxNodes(
+  modules: readonly AnyNode[],
+  operations: readonly string[],
+): { readonly all: ReadonlySet<AnyNode>; readonly called: ReadonlySet<AnyNode> } {
+  const ownNodesOf = (node: AnyNode): AnyNode[] =>
+    isType(node) || isReport(node) ? [] : [node, ...childrenOf(node).flatMap(ownNodesOf)];
+  const all = modules.flatMap(ownNodesOf);
+  const roots = modules.flatMap((module) => [
+    ...childrenOf(module).filter((statement) => !declaresOnlyFunctions(statement)),
+    ...operations.flatMap((name) => declaredIn(module, name)),
+  ]);
+  const called = reachedFrom(roots, all, modules);
+  return { all: new Set(all), called };
+}
+
+/** Whether it is a statement that writes to `client.notes`, which properties read, or to the console, which nobody reads. */
+function isReport(node: AnyNode): boolean {
+  if (node.type !== "ExpressionStatement") return false;
+  const { expression } = node;
+  const path = (part: AnyNode): string => {
+    if (part.type === "MemberExpression") return `${path(part.object)}.${memberNameOf(part)}`;
+    if (part.type === "AssignmentExpression") return path(part.left);
+    if (part.type === "UpdateExpression") return path(part.argument);
+    return part.type === "CallExpression" ? path(part.callee) : (nameOf(part) ?? "");
+  };
+  return /^(client\.notes|console)\./.test(path(expression));
+}
+
+function declaresOnlyFunctions(statement: AnyNode): boolean {
+  const node = (statement.type === "ExportNamedDeclaration" && statement.declaration) || statement;
+  if (node.type === "VariableDeclaration")
+    return node.declarations.every(({ init }) => init && isFunction(init));
+  return node.type === "FunctionDeclaration";
+}
+
 /** The syntax nodes that properties, views and types depend on. */
 export function propertySyntaxNodes(modules: readonly AnyNode[]): Set<AnyNode> {
   const ownFunctions = new Set(modules.flatMap(functionsIn));

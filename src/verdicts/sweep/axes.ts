@@ -12,8 +12,9 @@ export interface SweepAxis {
    * - `size`: the system grows with it, and its runs say nothing about a smaller system.
    * - `variant`: each value selects another system.
    * - `restriction`: 0 allows all runs. From 1 on it is a budget.
+   * - `cut-off`: a budget that is worth raising only once a search has used it up.
    */
-  readonly kind: "budget" | "feature" | "size" | "variant" | "restriction";
+  readonly kind: "budget" | "feature" | "size" | "variant" | "restriction" | "cut-off";
   /** Whether it is the restriction on the total of a library's inputs. Only the user switches it on. */
   readonly isTotal?: boolean;
   readonly min: number;
@@ -64,7 +65,9 @@ export function isSweepPointAtLeast(axes: readonly SweepAxis[], one: SweepPoint,
 
 /** Whether a value selects an unusual variant, or raises a budget that usually is at its least. */
 export const isSwarmFeatureValue = ({ kind, min, usual }: SweepAxis, value: number): boolean =>
-  kind !== "size" && kind !== "restriction" && value !== usual && (kind === "variant" || usual === min);
+  !["size", "restriction", "cut-off"].includes(kind) &&
+  value !== usual &&
+  (kind === "variant" || usual === min);
 
 /** Whether one more than its usual value switches a feature on. */
 export const axisHasSwarmFeature = (axis: SweepAxis): boolean =>

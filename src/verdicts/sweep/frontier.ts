@@ -6,6 +6,7 @@
 
 import {
   axisHasSwarmFeature,
+  clampToAxis,
   isOptionalRestrictionAxis,
   isSwarmFeatureValue,
   type SweepAxis,
@@ -77,7 +78,7 @@ export class SweepFrontier {
     this.#add(this.#defaults);
     // With properties of progress, the default budgets of a tiny cluster say nothing of smaller ones.
     for (const isLeast of space.isMonotone ? starts : OF_MODEL.starts) {
-      const choice = axes.map((axis) => (isLeast(axis) ? axis.min : axis.usual));
+      const choice = axes.map((axis) => (isLeast(axis) && axis.kind !== "cut-off" ? axis.min : axis.usual));
       this.#offer(choice, TINY_WORK);
     }
   }
@@ -121,9 +122,12 @@ export class SweepFrontier {
       this.#waiting.add(candidate);
     }
     this.#offerNeighbours(choice, work);
-    for (const [i, axis] of axes.entries())
+    for (const [i, axis] of axes.entries()) {
       if (isCut && isOptionalRestrictionAxis(axis) && choice[i] === 0)
         this.#offer(choice.with(i, 1), this.#minSlice);
+      if (axis.kind === "cut-off" && report.usedUp?.includes(axis.name))
+        this.#offer(choice.with(i, clampToAxis(axis, 2 * choice[i]!)), work);
+    }
   }
 
   /** Whether a search of one choice would meet the violations of the other. */
@@ -146,6 +150,7 @@ export class SweepFrontier {
   #offerNeighbours(choice: SweepPoint, work: number): void {
     for (const [i, { kind, min, max }] of this.#space.axes.entries()) {
       const value = choice[i]!;
+      if (kind === "cut-off") continue;
       if (kind === "variant" && value > min) this.#offer(choice.with(i, value - 1), work);
       if (value < max && (kind !== "restriction" || value > 0)) this.#offer(choice.with(i, value + 1), work);
     }
@@ -168,7 +173,8 @@ export class SweepFrontier {
     const { axes } = this.#space;
     const ofFeature = Math.max(1, axes.filter(axisHasSwarmFeature).length / STEP);
     return axes.reduce((priority, axis, i) => {
-      const beyond = choice[i]! - axis.usual;
+      // Each step of a cut-off doubles it.
+      const beyond = axis.kind === "cut-off" ? Math.log2(choice[i]! / axis.usual) : choice[i]! - axis.usual;
       const steps = axis.kind === "variant" ? Math.abs(beyond) : Math.max(0, beyond);
       return priority / STEP ** steps / (isSwarmFeatureValue(axis, choice[i]!) ? ofFeature : 1);
     }, 1);

@@ -212,7 +212,7 @@ function choiceOf(
     // Only a restriction without degrees, such as a prepared start, loses few defects.
     if (kind === "restriction") return axis.max === 1 && random.chance(load.prepared) ? 1 : usual;
     if (axisHasSwarmFeature(axis)) return raisedWith(input);
-    return kind === "variant" ? usual : usual + style.moreInputs;
+    return kind === "variant" || kind === "cut-off" ? usual : usual + style.moreInputs;
   };
   return space.axes.map((axis) => clampToAxis(axis, wantedOf(axis)));
 }

@@ -26,6 +26,8 @@ export interface SweepTaskReport {
   readonly work: number;
   /** Whether it has left out states. Such a search covers nothing. */
   readonly isReduced?: boolean;
+  /** The bounds that a complete search has used up. */
+  readonly usedUp?: readonly string[];
 }
 
 export const REFUSED_BOUNDS_REPORT: SweepTaskReport = { ending: "refused", states: 0, work: 0 };

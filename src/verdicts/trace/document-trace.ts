@@ -1,7 +1,7 @@
 /** Builds the trace document of a finding, adding the nodes, messages and trees that diagrams need. */
 
 import type { BlackBoxNodes } from "../../modelling/model/black-box.ts";
-import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
+import { blackBoxOf, generatedSystemHooksOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, type Transition } from "../../modelling/model/instance.ts";
 import { plainDraftOf, rebindChoice } from "../../modelling/model/plain.ts";
 import type { AdoCacheTree, Property } from "../../modelling/model/property.ts";
@@ -198,6 +198,9 @@ class MessageTracker {
   ): Pick<DocumentedStep, "isFault" | "nodes" | "transfers"> {
     const transition = this.#instance.transitions.find(({ name }) => name === action)!;
     const isFault = transition.budget !== undefined;
+    const own = generatedSystemHooksOf(this.#instance).trafficOf?.(before, choice);
+    if (own !== undefined)
+      return { isFault, nodes: own.nodes, transfers: this.#transfers.numbered(own.transfers) };
     const nodes = actingNodes(this.#instance.root, transition, choice, [before, after]);
     const found = this.#lookedUp(transition, choice, [before, after]);
     const transfers = this.#transfers.of({

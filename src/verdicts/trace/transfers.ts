@@ -18,6 +18,8 @@ export interface MessageStep {
 /** Follows messages from step to step. */
 export class MessageTransferTracker {
   readonly #mailboxes: readonly { readonly mailbox: Mailbox; readonly numbers: Numbers }[];
+  /** The messages that a system has itself reported as sent, by their networks and texts. */
+  readonly #reported = new Numbers();
   #last = 0;
 
   /** @param first the first state; what is in a mailbox there was never sent. */
@@ -36,6 +38,17 @@ export class MessageTransferTracker {
     );
     const isArrival = ({ kind }: Transfer): boolean => kind === "received" || kind === "lost";
     return [...transfers.filter(isArrival), ...transfers.filter((transfer) => !isArrival(transfer))];
+  }
+
+  /** Like {@link of}, for a system that reports its transfers itself. */
+  numbered(transfers: readonly Omit<Transfer, "id">[]): Transfer[] {
+    return transfers.map((transfer) => {
+      const key = `${transfer.network} ${transfer.message}`;
+      const id = (transfer.kind === "sent" ? undefined : this.#reported.oldest(key)) ?? this.#next();
+      if (transfer.kind === "sent") this.#reported.add(key, id);
+      else this.#reported.remove(key);
+      return { ...transfer, id };
+    });
   }
 
   #ofMailbox(mailbox: Mailbox, numbers: Numbers, passage: MessageStep): Transfer[] {

@@ -6,8 +6,8 @@
  */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
+import type { StepRole } from "../../modelling/model/step-role.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
-import type { ProgramStepDescriptor } from "../../systems/language/theorem/step-roles.ts";
 import type { ActionOmissionAttempt } from "./omission.ts";
 import type { ViolationSignature } from "./signature.ts";
 import type { TrailSuccessors } from "./successors.ts";
@@ -31,20 +31,20 @@ type Size = Pick<Follower, "steps" | "faults">;
 
 const compareSizes = (a: Size, b: Size): number => a.faults - b.faults || a.steps - b.steps;
 
-const sizeOf = (roles: readonly ProgramStepDescriptor[]): Size => ({
+const sizeOf = (roles: readonly StepRole[]): Size => ({
   steps: roles.length,
   faults: roles.filter(({ fault }) => fault !== undefined).length,
 });
 
 /** Whether a step may stand for one of the original. It may do without that one's fault. */
-const standsFor = (step: ProgramStepDescriptor, original: ProgramStepDescriptor): boolean =>
+const standsFor = (step: StepRole, original: StepRole): boolean =>
   step.client === original.client &&
   step.procedure === original.procedure &&
   step.method === original.method &&
   (step.action === original.action || (step.procedure !== undefined && step.fault === undefined));
 
 /** Returns a test of whether a step may follow the last of these: one of a pending call, or of a protocol. */
-function continuationOf(roles: readonly ProgramStepDescriptor[]): (step: ProgramStepDescriptor) => boolean {
+function continuationOf(roles: readonly StepRole[]): (step: StepRole) => boolean {
   const pending = new Map<number | undefined, string>();
   for (const { client, procedure, endsCall } of roles)
     if (endsCall) pending.delete(client);
@@ -56,7 +56,7 @@ function continuationOf(roles: readonly ProgramStepDescriptor[]): (step: Program
 export class ViolationCallMinimizer {
   readonly #successors: TrailSuccessors;
   /** For each symptom, the steps of the trails that could not be made smaller. */
-  readonly #least = new Map<string, (readonly ProgramStepDescriptor[])[]>();
+  readonly #least = new Map<string, (readonly StepRole[])[]>();
 
   constructor(successors: TrailSuccessors) {
     this.#successors = successors;
@@ -107,7 +107,7 @@ export class ViolationCallMinimizer {
   /** A beam search for a smaller trail. The followers that have left out the fewest steps go on. */
   *#follow(
     original: Trail,
-    roles: readonly ProgramStepDescriptor[],
+    roles: readonly StepRole[],
     judge: ActionOmissionAttempt["judge"],
   ): Interruptible<Trail | undefined> {
     const enabled = new Map<string, readonly Trail[]>();
@@ -116,11 +116,7 @@ export class ViolationCallMinimizer {
     let smallest: Trail | undefined;
 
     /** Adds to `next` where each allowed step leads, unless that is a violation.  @returns whether there is such a step */
-    const advance = (
-      from: Follower,
-      isAllowed: (step: ProgramStepDescriptor) => boolean,
-      next: Follower[],
-    ): boolean => {
+    const advance = (from: Follower, isAllowed: (step: StepRole) => boolean, next: Follower[]): boolean => {
       const steps = getOrCreate(enabled, from.key, () => this.#successors(from.trail));
       const allowed = steps.filter(({ role }) => isAllowed(role!));
       for (const step of allowed) {
@@ -160,7 +156,7 @@ export class ViolationCallMinimizer {
   }
 
   /** The trail of a random run has no roles yet. */
-  #rolesOf(trail: Trail): ProgramStepDescriptor[] {
+  #rolesOf(trail: Trail): StepRole[] {
     const steps = prefixesOf(trail).slice(1);
     for (const step of steps)
       step.role ??= this.#successors(step.before!).find(
@@ -171,16 +167,14 @@ export class ViolationCallMinimizer {
 }
 
 /** The procedure or else the fault of the last step. A late request counts for the procedure that has sent the latest one. */
-function endOf(roles: readonly ProgramStepDescriptor[]): string | undefined {
+function endOf(roles: readonly StepRole[]): string | undefined {
   const last = roles.at(-1)!;
-  if (last.late === undefined) return last.procedure ?? last.fault;
+  if (last.late === undefined) return last.title ?? last.procedure ?? last.fault;
   return roles.findLast(({ fault }) => fault === "late")?.procedure;
 }
 
 /** Returns a test of whether the steps of another run are smaller than these, and are left of them when some are left out. */
-function isLeftOf(
-  roles: readonly ProgramStepDescriptor[],
-): (other: readonly ProgramStepDescriptor[]) => boolean {
+function isLeftOf(roles: readonly StepRole[]): (other: readonly StepRole[]) => boolean {
   const size = sizeOf(roles);
   const mayFollow = continuationOf(roles);
   return (other) => {

@@ -1,6 +1,6 @@
 /** Extends a trail by each step that is enabled at its end. */
 
-import { packedStepsFactoryOf } from "../../modelling/model/generated-parts.ts";
+import { generatedSystemHooksOf, packedStepsFactoryOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
 import { StepDescriptorReader } from "../../systems/language/theorem/step-roles.ts";
@@ -8,9 +8,9 @@ import type { Trail } from "./trail.ts";
 
 export type TrailSuccessors = (before: Trail) => Trail[];
 
-/** The steps of a program get their roles. */
+/** The steps of a program, or of clients, get their roles. */
 export function trailSuccessorsOf(instance: Instance): TrailSuccessors {
-  const roles = StepDescriptorReader.of(instance);
+  const roles = StepDescriptorReader.of(instance) ?? clientRoleReaderOf(instance);
   const extend = (before: Trail, action: number, state: Int32Array, told: readonly string[]): Trail =>
     roles === undefined
       ? { state, before, action }
@@ -34,4 +34,17 @@ export function trailSuccessorsOf(instance: Instance): TrailSuccessors {
     });
     return successors;
   };
+}
+
+function clientRoleReaderOf(instance: Instance): Pick<StepDescriptorReader, "roleOf"> | undefined {
+  const { roleOf } = generatedSystemHooksOf(instance);
+  const plain = (words: Int32Array): object => instance.root.load(words, instance.address) as object;
+  return (
+    roleOf && {
+      roleOf: (action, before, after) => ({
+        action,
+        ...roleOf(instance.transitions[action]!.name, plain(before), plain(after)),
+      }),
+    }
+  );
 }

@@ -2,7 +2,7 @@
 
 import { type Instance, packState } from "../../modelling/model/instance.ts";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
-import type { ProgramStepDescriptor } from "../../systems/language/theorem/step-roles.ts";
+import type { StepRole } from "../../modelling/model/step-role.ts";
 
 export interface Trail {
   readonly state: Int32Array;
@@ -13,7 +13,7 @@ export interface Trail {
   /** The last step with its choice. It is costly to find, so it is set when it is first needed. */
   name?: ActionWithChoice;
   /** In a program, what the last step is part of. */
-  role?: ProgramStepDescriptor;
+  role?: StepRole;
 }
 
 export const trailFromFirstState = (state: Int32Array): Trail => ({ state, before: undefined, action: -1 });

@@ -10,7 +10,7 @@
  */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
+import { blackBoxOf, runsClientCode } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import { isCostlyInvariant, isLivenessProperty } from "../../modelling/model/property.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
@@ -49,7 +49,7 @@ export class Triage {
   readonly #ids: readonly string[];
   readonly #referee: TrailPropertyChecker;
   readonly #omission: StepOmitter;
-  /** Set if the model is a program. */
+  /** Set if the model is a program, or has clients of services. */
   readonly #calls: ViolationCallMinimizer | undefined;
   /** The properties that a state or a step can violate, and those of them that are quick to ask. */
   readonly #properties: readonly string[];
@@ -84,7 +84,8 @@ export class Triage {
     this.#ids = expected.filter((name) => propertyOfId(name) !== name);
     this.#referee = new TrailPropertyChecker(instance);
     this.#omission = new StepOmitter(instance);
-    this.#calls = theoremOfInstance(instance) && new ViolationCallMinimizer(trailSuccessorsOf(instance));
+    const hasCalls = theoremOfInstance(instance) !== undefined || runsClientCode(instance);
+    this.#calls = hasCalls ? new ViolationCallMinimizer(trailSuccessorsOf(instance)) : undefined;
     this.#properties = asked.map(([name]) => name);
     this.#cheap = asked.flatMap(([name, property]) => (isCostlyInvariant(property) ? [] : name));
     this.#kinds = instance.transitions.map(({ name }) => (scheduling.includes(name) ? undefined : name));

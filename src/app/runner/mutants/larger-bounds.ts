@@ -20,7 +20,9 @@ export function largerBounds(plan: PlannedRun, { usedUp = [] }: Run): LargerBoun
   const { model, bounds, budgets: faults } = plan.instance;
   const plusOne = (values: Assignments, isFault: boolean): RaisedBound[] =>
     Object.entries(values).map(([name, from]) => ({ name, isFault, from, to: from + 1 }));
-  const ofBounds = plusOne({ ...constantsOf(plan), ...bounds }, false);
+  const ofBounds = plusOne({ ...constantsOf(plan), ...bounds }, false).filter(
+    ({ name }) => !model.bounds[name]?.isCutOff || usedUp.includes(name),
+  );
   const unnamed = Object.fromEntries(unrequestedFaultNames(plan.instance).map((name) => [name, 0]));
   const ofFaults = plusOne({ ...faults, ...unnamed }, true);
   const spent = ofBounds.filter(({ name }) => usedUp.includes(name));

@@ -1,5 +1,7 @@
 /** Lists the mutants of a file, and builds none of them yet. The file itself is only read. */
 
+import { getOrCreate } from "../../../base/get-or-create.ts";
+import { clientCodeOf } from "../../../modelling/model/generated-parts.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
 import type { TheoremLoadArguments } from "../../../systems/language/theorem/load-theorem.ts";
 import type { UnmutatedCode } from "../../../verdicts/gate/generated-mutants.ts";
@@ -12,13 +14,14 @@ import {
 } from "../../../verdicts/mutate/mutation.ts";
 import { programMutations } from "../../../verdicts/mutate/program-mutations.ts";
 import {
+  clientMutations,
   scriptMutations,
   unexecutedFunctions,
   unmutatedFunctions,
 } from "../../../verdicts/mutate/script-mutations.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { FunctionCoverage } from "./measure-coverage.ts";
-import type { ModelScripts } from "./model-scripts.ts";
+import { isScriptName, type ModelScripts, parseScripts } from "./model-scripts.ts";
 import type { ModelVariant } from "./mutant-models.ts";
 
 export interface ListedMutant {
@@ -82,4 +85,35 @@ export function listScriptMutants(
     ...unmutatedFunctions(scripts, steps, built).map((place) => ({ ...place, why: "not run" as const })),
   ];
   return { mutants, unchanged: unchanged.map((one) => ({ ...one, file: displayPath(one.file) })) };
+}
+
+/** The mutants of the code that the clients of these plans run. The files of the models, with their services and properties, stay as they are. */
+export function listClientMutants(plans: readonly PlannedRun[]): MutantList {
+  const codes = plans.map(({ instance }) => clientCodeOf(instance)!);
+  const parsed = codes.map((code) => parseScripts([...code.texts()].filter(([file]) => isScriptName(file))));
+  // Plans share a mutation only if they have the same text of its file, which their option `replace` may change.
+  const found = new Map<string, { readonly mutation: Mutation; readonly plans: number[] }>();
+  for (const [plan, { scripts }] of parsed.entries())
+    for (const { mutation, isCalled } of clientMutations(scripts, codes[plan]!.operations)) {
+      const one = getOrCreate(found, JSON.stringify(mutation), () => ({ mutation, plans: [] }));
+      if (isCalled) one.plans.push(plan);
+    }
+  const mutants = [...found.values()].map(
+    ({ mutation, plans: reaching }): ListedMutant => ({
+      shown: { ...showMutation(mutation), file: displayPath(mutation.source.file) },
+      isReachedBy: (plan) => reaching.includes(plan),
+      isDormant: false,
+      build: async () => ({
+        kind: "client",
+        texts: new Map([[mutation.source.file, mutatedText(mutation)]]),
+      }),
+    }),
+  );
+  const unparsed = new Map(parsed.flatMap((one) => one.unparsed.map((source) => [source.file, source])));
+  const unchanged = [...unparsed.values()].map((source) => ({
+    ...sourcePlaceAtOffset(source, 0),
+    file: displayPath(source.file),
+    why: "not parsed" as const,
+  }));
+  return { mutants, unchanged };
 }

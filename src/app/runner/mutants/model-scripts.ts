@@ -18,18 +18,13 @@ export interface ModelScripts {
 
 export function readModelScripts(path: string): ModelScripts {
   const isScript = (file: string): boolean =>
-    /\.[cm]?[jt]sx?$/i.test(file) && statSync(file, { throwIfNoEntry: false })?.isFile() === true;
+    isScriptName(file) && statSync(file, { throwIfNoEntry: false })?.isFile() === true;
   const files = new Set(
     recordedSourceFilesOf(path).flatMap((file) => (isScript(file) ? realpathSync(file) : [])),
   );
   const texts = new Map([...files].sort().map((file) => [file, readFileSync(file, "utf8")]));
-  const parsed = [...texts].map(([file, text]) => ({
-    source: { file, text },
-    tree: parseJavaScriptFile(file, text),
-  }));
   return {
-    scripts: parsed.flatMap(({ source, tree }) => (tree === undefined ? [] : { source, tree })),
-    unparsed: parsed.flatMap(({ source, tree }) => (tree === undefined ? source : [])),
+    ...parseScripts([...texts]),
     async bundle(changed) {
       const outfile = temporaryFile(path, ".mjs");
       const replaced = new Map([...texts, ...changed]);
@@ -37,5 +32,20 @@ export function readModelScripts(path: string): ModelScripts {
       writeAtomically(outfile, code);
       return pathToFileURL(outfile).href;
     },
+  };
+}
+
+export const isScriptName = (file: string): boolean => /\.[cm]?[jt]sx?$/i.test(file);
+
+export function parseScripts(
+  texts: readonly (readonly [file: string, text: string])[],
+): Pick<ModelScripts, "scripts" | "unparsed"> {
+  const parsed = texts.map(([file, text]) => ({
+    source: { file, text },
+    tree: parseJavaScriptFile(file, text),
+  }));
+  return {
+    scripts: parsed.flatMap(({ source, tree }) => (tree === undefined ? [] : { source, tree })),
+    unparsed: parsed.flatMap(({ source, tree }) => (tree === undefined ? source : [])),
   };
 }

@@ -1,6 +1,9 @@
 /** Builds the models of one mutant, on the thread that tries it. */
 
+import { getOrCreate } from "../../../base/get-or-create.ts";
 import { originalsByWrapper } from "../../../modelling/model/declared.ts";
+import { type ClientCode, clientCodeOf } from "../../../modelling/model/generated-parts.ts";
+import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
 import type { Action, Model } from "../../../modelling/model/model.ts";
 import { parseWithImports } from "../../../systems/language/parser/join-imports.ts";
@@ -17,6 +20,7 @@ export type ModelVariant =
   | { readonly kind: "unchanged" }
   | { readonly kind: "program"; readonly program: Program; readonly mutation: Mutation }
   | { readonly kind: "script"; readonly module: string }
+  | { readonly kind: "client"; readonly texts: ReadonlyMap<string, string> }
   | { readonly kind: "probed"; readonly module: string; readonly marks: CoverageProbeHits };
 
 /** Shared memory with a byte for each probe, which is set once its function has run. */
@@ -26,8 +30,12 @@ export interface CoverageProbeHits {
   readonly stepping: Uint8Array;
 }
 
-/** Gives the variant of one of the target's models. */
-export type ModelVariantLoader = (original: ModelReference) => Promise<Model>;
+export interface ModelVariantLoader {
+  /** Gives the variant of one of the target's models. */
+  (original: ModelReference): Promise<Model>;
+  /** Ends the processes that its models have started. */
+  close?(): void;
+}
 
 /** @returns `undefined` for a program that does not compile */
 export function modelVariantLoaderOf(variant: ModelVariant): ModelVariantLoader | undefined {
@@ -41,10 +49,34 @@ export function modelVariantLoaderOf(variant: ModelVariant): ModelVariantLoader 
     case "script":
       return async (original) =>
         withPropertiesOf(await loadModel(original), await loadModel({ ...original, module: variant.module }));
+    case "client":
+      return clientVariantLoader(variant.texts);
     case "probed":
       return (original) => loadProbed({ ...original, module: variant.module }, variant.marks);
   }
 }
+
+/** The searches of one model at several bounds share a process, and what it has told about the clients. */
+function clientVariantLoader(texts: ReadonlyMap<string, string>): ModelVariantLoader {
+  const variants = new Map<string, ReturnType<ClientCode["modelWith"]>>();
+  const load = async (reference: ModelReference): Promise<Model> => {
+    const original = await loadModel(reference);
+    const code = getOrCreate(
+      originalClientCode,
+      JSON.stringify(reference),
+      () => clientCodeOf(instantiate(original))!,
+    );
+    return getOrCreate(variants, JSON.stringify(reference), () => code.modelWith(texts)).model;
+  };
+  return Object.assign(load, {
+    close() {
+      for (const variant of variants.values()) variant.close();
+    },
+  });
+}
+
+/** By the JSON of a reference to a model of clients, its code. */
+const originalClientCode = new Map<string, ClientCode>();
 
 function mutatedProgram(program: Program, mutation: Mutation): Program | undefined {
   const texts = new Map(programFiles(program).map(({ source }) => [source.file, source.text]));

@@ -13,7 +13,6 @@ import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/wa
 import { judgeInterruptibly } from "../../../verdicts/judge/judge.ts";
 import { allowedReductionSetup } from "../plan/reductions.ts";
 import { runOneTimeSlice } from "../run/in-slices.ts";
-import { isTheoremSource } from "../targets/model-digest.ts";
 import { type ModelVariant, type ModelVariantLoader, modelVariantLoaderOf } from "./mutant-models.ts";
 
 export interface MutantTrial {
@@ -31,6 +30,8 @@ export interface MutantTrialSearch {
   readonly maxStates: number;
   /** Whether it is beyond the target's bounds. There only a violation counts. */
   readonly isBeyond: boolean;
+  /** Whether no step can be endless. The evaluator of programs has a limit of its own, and so has the host of clients. */
+  readonly limitsOwnSteps: boolean;
 }
 
 export interface TrialLimits {
@@ -61,6 +62,18 @@ export async function tryMutant(
 ): Promise<TrialResult> {
   const load = modelVariantLoaderOf(variant);
   if (load === undefined) return { kind: "invalid" };
+  try {
+    return await trySearches(load, searches, limits);
+  } finally {
+    load.close?.();
+  }
+}
+
+async function trySearches(
+  load: ModelVariantLoader,
+  searches: readonly MutantTrialSearch[],
+  limits: TrialLimits,
+): Promise<TrialResult> {
   const cutOff: CutOff[] = [];
   for (const [i, search] of searches.entries()) {
     const outcome = await outcomeOf(load, search, limits);
@@ -82,8 +95,7 @@ async function outcomeOf(
 ): Promise<Outcome> {
   const { maxBytes, stepSeconds } = limits;
   const usage = process.cpuUsage();
-  // The evaluator of programs limits its own steps.
-  const milliseconds = isTheoremSource(search.reference.argument) ? Infinity : 1000 * seconds;
+  const milliseconds = search.limitsOwnSteps ? Infinity : 1000 * seconds;
   try {
     const work = searchInterruptibly(await load(search.reference), search, maxBytes);
     for (;;) {

@@ -6,6 +6,7 @@
 
 import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
 import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
+import { runsClientCode } from "../../../modelling/model/generated-parts.ts";
 import type { MutantKillingCheck, MutationTestResult } from "../../../verdicts/gate/generated-mutants.ts";
 import { holdsNonVacuously, type Run } from "../../../verdicts/judge/run.ts";
 import { MUTANT_STEP_SECONDS } from "../plan/defaults.ts";
@@ -25,7 +26,13 @@ import {
   mutantCatchOf,
 } from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
-import { type ListedMutant, listProgramMutants, listScriptMutants, type MutantList } from "./list-mutants.ts";
+import {
+  type ListedMutant,
+  listClientMutants,
+  listProgramMutants,
+  listScriptMutants,
+  type MutantList,
+} from "./list-mutants.ts";
 import { type FunctionCoverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
 import { type ModelScripts, readModelScripts } from "./model-scripts.ts";
 import type { MutantGenerationPlan } from "./plan-generation.ts";
@@ -60,11 +67,15 @@ export async function tryGeneratedMutants(
   const seconds = (): number => (performance.now() - start) / 1000;
   try {
     const theorems = plans.map(({ reference }) => reference.argument).filter(isTheoremSource);
-    const files = theorems.length > 0 ? undefined : readModelScripts(plans[0]!.file!);
+    // In a file that has both, the models of clients are left to a command that names one of them.
+    const clients = plans.every(({ instance }) => runsClientCode(instance))
+      ? listClientMutants(plans)
+      : undefined;
+    const files = theorems.length > 0 || clients ? undefined : readModelScripts(plans[0]!.file!);
     const list = (coverage: FunctionCoverage): MutantList =>
       requireMutants(
         target,
-        files ? listScriptMutants(plans, files, coverage) : listProgramMutants(theorems),
+        clients ?? (files ? listScriptMutants(plans, files, coverage) : listProgramMutants(theorems)),
       );
     // The steps of a library run none of the model's code, and its check may take long. So it is refused before that.
     const needsCoverage = files !== undefined && !plans.every(({ instance }) => hasBlackBoxes(instance));
@@ -87,7 +98,8 @@ export async function tryGeneratedMutants(
     if (signal.aborted) return result({ mutants: [] });
     listed ??= list(coverage);
     const { mutants, unchanged } = listed;
-    const hasForeignCode = plans.some(({ instance }) => foreignCodeDigestsIn(instance.root).length > 0);
+    const hasForeignCode =
+      !clients && plans.some(({ instance }) => foreignCodeDigestsIn(instance.root).length > 0);
     return result({
       ...(await trials.judge(mutants)),
       ...(unchanged.length > 0 && { unchanged }),
@@ -195,9 +207,10 @@ class Trials {
   }
 
   #atOwnBounds(maxStates = this.#settings.limits.maxStates): MutantSearch[] {
-    return this.#checks.map(({ index, plan: { target, instance, properties, reference }, run }) => {
+    return this.#checks.map(({ index, plan, run }) => {
+      const { target, instance } = plan;
       const { bounds, budgets: faults } = instance;
-      const search = { reference, bounds, faults, properties, isBeyond: false };
+      const search = { ...fixedPartsOfSearch(plan), bounds, faults, isBeyond: false };
       return {
         search: { ...search, maxStates: maxStates ?? ownStates(run.states) },
         plan: index,
@@ -208,10 +221,10 @@ class Trials {
 
   #beyond(): MutantSearch[] {
     return this.#checks.flatMap(({ index, plan, run }) => {
-      const { target, properties, reference } = plan;
+      const { target } = plan;
       const maxStates = this.#settings.limits.maxStates ?? statesBeyond(run.states);
       return largerBounds(plan, run).map(({ bounds, faults, raised }) => ({
-        search: { reference, bounds, faults, properties, maxStates, isBeyond: true },
+        search: { ...fixedPartsOfSearch(plan), bounds, faults, maxStates, isBeyond: true },
         plan: index,
         caught: { target, bounds, faults, raised },
       }));
@@ -225,6 +238,12 @@ class Trials {
     return runTrials(trials, { workers, signal, stepSeconds, maxBytes, onProgress });
   };
 }
+
+const fixedPartsOfSearch = ({ reference, properties, instance }: PlannedRun) => ({
+  reference,
+  properties,
+  limitsOwnSteps: isTheoremSource(reference.argument) || runsClientCode(instance),
+});
 
 const searchesOf = (attempts: readonly MutantSearch[]): MutantTrialSearch[] =>
   attempts.map(({ search }) => search);

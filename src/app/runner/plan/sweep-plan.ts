@@ -68,7 +68,8 @@ function addedFaults(instance: Instance, { faults }: SweepSettings): Assignments
 }
 
 function kindOf(instance: Instance, name: string): SweepAxis["kind"] {
-  const { runsOut, isOptional, isRestriction, min, max } = instance.model.bounds[name]!;
+  const { runsOut, isOptional, isRestriction, isCutOff, min, max } = instance.model.bounds[name]!;
+  if (isCutOff) return "cut-off";
   if (isRestriction) return "restriction";
   if (runsOut) return isOptional ? "feature" : "budget";
   if (min === max || isOptional) return "variant";

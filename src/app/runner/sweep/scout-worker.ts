@@ -186,7 +186,10 @@ function search(instance: Instance, task: SweepScoutTask): SweepTaskReport | Sus
     { target: "", repeat: "", workers: 1, seconds: 0, properties },
   );
   if (run.verdict === "violated" || run.failure !== null) return suspect();
-  return report(run.vacuous.length === 0 ? "complete" : "vacuous");
+  return {
+    ...report(run.vacuous.length === 0 ? "complete" : "vacuous"),
+    ...(run.usedUp && { usedUp: run.usedUp }),
+  };
 }
 
 function payingSymmetry(instance: Instance, properties: readonly string[]): readonly IdGroup[] {

@@ -6,6 +6,7 @@ import { assumptionFields } from "../../../base/explanations/assumptions.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { processBrokerAddress } from "../../../base/toolchain/processes/broker.ts";
 import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
+import { runsClientCode } from "../../../modelling/model/generated-parts.ts";
 import { MAX_SEED } from "../../../search/simulate/shared.ts";
 import { blankRun, type Circumstances } from "../../../verdicts/judge/blank-run.ts";
 import { runEndedByError } from "../../../verdicts/judge/broken-run.ts";
@@ -287,7 +288,8 @@ class Sweeper {
   async #search(plan: PlannedRun, turn: SweepSearchTask): Promise<SweepChoiceResult> {
     const verdicts = this.#verdicts;
     const isAlone = this.#means.scouts.threads === this.#means.settings.workers;
-    if (!this.#isLibrary && isAlone && turn.method === "exhaustive" && turn.work > MAX_SCOUT_WORK) {
+    const hasQuickSteps = !this.#isLibrary && !runsClientCode(plan.instance);
+    if (hasQuickSteps && isAlone && turn.method === "exhaustive" && turn.work > MAX_SCOUT_WORK) {
       const states = Math.ceil(turn.work / (STEPS_PER_STATE * STEP_COST_SECONDS_BY_METHOD.exhaustive));
       const result = await verdicts.check(plan, { states });
       return result.ending === "cut" ? { ...result, work: turn.work } : result;

@@ -120,7 +120,7 @@ export class SweepVerdicts {
 
   #resultOf(run: Run): SweepChoiceResult {
     const { bounds, faults, states, seconds, repeat, assumptions = [], violations = [] } = run;
-    const cost = { states, work: workOf(run), isChecked: true };
+    const cost = { states, work: workOf(run), isChecked: true, ...(run.usedUp && { usedUp: run.usedUp }) };
     if ((run.failure !== null || run.verdict === "violated") && this.fail(run))
       return { ...cost, ending: "failed" };
     if (run.limit !== null) return { ...cost, ending: "cut" };

@@ -39,6 +39,7 @@ const BOUND: Names<Bound> = [
   "givenBy",
   "runsOut",
   "isRestriction",
+  "isCutOff",
   "isFree",
   "isOptional",
 ];
@@ -105,7 +106,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     requireEntriesAsProperties(`${model}: its bounds`, declared.bounds),
   )) {
     requireKnown(model, `bound ${name}`, bound, BOUND);
-    for (const flag of ["runsOut", "isFree", "isOptional", "isRestriction"] as const)
+    for (const flag of ["runsOut", "isFree", "isOptional", "isRestriction", "isCutOff"] as const)
       rejectStringAsFlag(`${model}: ${flag} of ${name}`, bound[flag]);
   }
   if (typeof system !== "object")

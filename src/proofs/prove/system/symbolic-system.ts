@@ -104,7 +104,7 @@ export class SymbolicSystem {
   constructor(model: Model, { fixed, slots, hasFlags = false }: SystemSize) {
     if (model.composes === "program" || model.prepare !== undefined)
       refuseToProve(
-        "a proof needs a model in TypeScript: it cannot follow .ado programs, compiled code or libraries",
+        "a proof needs a model in TypeScript: it cannot follow .ado programs, compiled code, libraries or the code of clients",
       );
     const declared = Object.entries(model.bounds);
     for (const [name, { min, default: usual }] of declared)

@@ -3,33 +3,16 @@
 import { isDeepStrictEqual } from "node:util";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
+import type { StepRole } from "../../../modelling/model/step-role.ts";
 import type { ClientState } from "../steps/client.ts";
 import { PackedField } from "../steps/packed-field.ts";
 import { theoremOfInstance } from "./theorem-of.ts";
-
-/** What a step does in the words of its program, without arguments and answers. */
-export interface ProgramStepDescriptor {
-  /** The index of its transition. */
-  readonly action: number;
-  /** The index of the client that moves on or crashes. Absent if all stay where they are, as in a step of a protocol. */
-  readonly client?: number;
-  /** The procedure of that client's call. Absent for a crash. */
-  readonly procedure?: string;
-  readonly beginsCall: boolean;
-  readonly endsCall: boolean;
-  /** The method that the step invokes. */
-  readonly method?: string;
-  /** The method again, if the step is the arrival of a late request. */
-  readonly late?: string;
-  /** The fault that the step is. `fails` is none, since without that budget any pull or push may fail. */
-  readonly fault?: string;
-}
 
 /** Reads the roles of steps from packed states. Equal roles are the same object. */
 export class StepDescriptorReader {
   readonly #transitions: Instance["transitions"];
   readonly #clients: readonly PackedField<ClientState>[];
-  readonly #roles = new Map<string, ProgramStepDescriptor>();
+  readonly #roles = new Map<string, StepRole>();
 
   /** `undefined` if the model is no program. */
   static of(instance: Instance): StepDescriptorReader | undefined {
@@ -46,12 +29,7 @@ export class StepDescriptorReader {
   }
 
   /** @param told the events that the step counts */
-  roleOf(
-    action: number,
-    before: Int32Array,
-    after: Int32Array,
-    told: readonly string[],
-  ): ProgramStepDescriptor {
+  roleOf(action: number, before: Int32Array, after: Int32Array, told: readonly string[]): StepRole {
     const method = nameIn(told, INVOCATION);
     const { client, procedure, beginsCall = false, endsCall = false } = this.#callOf(before, after, told);
     return getOrCreate(
@@ -73,7 +51,7 @@ export class StepDescriptorReader {
     );
   }
 
-  #callOf(before: Int32Array, after: Int32Array, told: readonly string[]): Partial<ProgramStepDescriptor> {
+  #callOf(before: Int32Array, after: Int32Array, told: readonly string[]): Partial<StepRole> {
     for (const [client, field] of this.#clients.entries()) {
       if (field.read(before) === field.read(after)) continue;
       const [from, to] = [field.decode(field.read(before)), field.decode(field.read(after))];
