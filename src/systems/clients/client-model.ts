@@ -116,11 +116,6 @@ const withTexts = (code: ClientCodeOptions, texts: ClientCodeOptions["replaced"]
   replaced: { ...code.replaced, ...texts },
 });
 
-function clientTextsOf(options: ClientOptions, host: ClientHost): Map<string, string> {
-  const { replaced } = codeOptionsOf(options);
-  return new Map(host.prepare().files.map((file) => [file, replaced[file] ?? readFileSync(file, "utf8")]));
-}
-
 function clientSystem(
   options: ClientOptions,
   host: ClientHost,
@@ -163,9 +158,11 @@ function clientSystem(
   // Taking the first steps here reports a missing operation or service as the user's mistake. In the search, a step would get the blame.
   for (const { after } of steps.of("call", first)) steps.of("serve", after);
 
-  const writer = new ClientStepWriter(services, histories);
+  const textOf = (file: string): string =>
+    codeOptionsOf(options).replaced[file] ?? readFileSync(file, "utf8");
+  const writer = new ClientStepWriter(services, histories, textOf);
   const account = new ClientAccount(histories, writer);
-  const { fields, read, write } = clientStateFields(first, { services, histories, writer });
+  const { fields, read, write } = clientStateFields(first, { services, histories, writer, object });
   const canBeStale = services.some(({ service }) => service.mayBeStale !== undefined);
   const staleReadsLeft = (s: ClientsDraft): number =>
     canBeStale && budgets.stale! > 0 ? budgets.stale! - s.spent!.stale! : 0;
@@ -205,7 +202,7 @@ function clientSystem(
   setGeneratedSystemHooks(made, {
     runsClients: true,
     clientCode: {
-      texts: () => clientTextsOf(options, host),
+      texts: () => new Map(host.prepare().files.map((file) => [file, textOf(file)])),
       operations: [...operations, ...(options.setup ?? []).map(([operation]) => operation)],
       modelWith: (texts) => modelAndProcessOf(options, Object.fromEntries(texts)),
     },

@@ -2,6 +2,7 @@
 
 import type { Scalar } from "../../modelling/schema/drafts/type.ts";
 import { recordKeyedByNode, recordKeyedBySharedObject } from "../../modelling/schema/schema.ts";
+import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
 import { StatePartType } from "../language/theorem/state-part-types.ts";
 import { printJson } from "../nodes/calls/print-json.ts";
 import type { Json } from "../nodes/hosts/host.ts";
@@ -39,9 +40,10 @@ interface Layout {
   readonly services: readonly NamedService[];
   readonly histories: ClientHistories;
   readonly writer: ClientStepWriter;
+  readonly object: SequentialObject<unknown> | undefined;
 }
 
-export function clientStateFields(first: ClientSystemState, { services, histories, writer }: Layout) {
+export function clientStateFields(first: ClientSystemState, { services, histories, writer, object }: Layout) {
   const clientNames = first.clients.map(({ id }) => `c${id}`);
   const clientTypes = first.clients.map(
     (one) => new StatePartType(one, { print: (client) => writer.clientText(client) }),
@@ -62,7 +64,7 @@ export function clientStateFields(first: ClientSystemState, { services, historie
       print: (late) => late.map((one) => writer.requestText(one)).join("; ") || "none",
     }),
     now: new ClockType(first.now, histories),
-    seen: new StatePartType(first.seen, { print: observerText }),
+    seen: new StatePartType(first.seen, { print: (seen) => observerText(seen, object) }),
   };
   const read = (s: ClientsDraft): ClientSystemState => ({
     clients: clientNames.map((name) => s.clients[name]!),
@@ -81,7 +83,11 @@ export function clientStateFields(first: ClientSystemState, { services, historie
   return { fields, read, write };
 }
 
-function observerText(seen: ClientSystemState["seen"]): string {
+function observerText(seen: ClientSystemState["seen"], object: Layout["object"]): string {
   if (typeof seen === "string") return seen;
-  return [...new Set(seen.map(({ state }) => printJson(state as Json)))].join(" or ") || "no object";
+  return (
+    [...new Set(seen.map(({ state }) => object?.describe?.(state) ?? printJson(state as Json)))].join(
+      " or ",
+    ) || "no object"
+  );
 }

@@ -3,21 +3,28 @@
 import { auditStates, runWithPurityGuards } from "../../modelling/model/audit/audit.ts";
 import type { BlameSubject } from "../../modelling/model/blame.ts";
 import { declarationSiteOf } from "../../modelling/model/declared.ts";
+import { runsClientCode } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps, initialStates, plainDraftOf } from "../../modelling/model/plain.ts";
 import { isLivenessProperty, type Property } from "../../modelling/model/property.ts";
 import { userCodeLocation } from "../../modelling/model/stack.ts";
 import { violationReasonAt } from "../../modelling/model/violation.ts";
 import { ProgramError } from "../../systems/language/syntax/errors.ts";
-import type { Run, ToolOrModelFailure } from "./run.ts";
+import { failureFromMessage, type Run, type ToolOrModelFailure } from "./run.ts";
 
 /** The depth of stack traces: proxies and libraries put many frames between a mistake and the model's own line. */
 const STACK_CALLS = 50;
+
+/** Only the text of an error comes back from a worker, and state that leaks need not do so a second time. */
+const THROWN_BY_HOST = / threw HostError: (.*)/s;
 
 /** The run with the place of its failure: the line that threw, or else the declaration of the action or property. */
 export function locateFailure(run: Run, instance: Instance): Run {
   const { failure } = run;
   if (failure?.blame === undefined) return run;
+  // The step or property that first meets a problem of the clients' code has no part in it.
+  const [, problem] = (runsClientCode(instance) && THROWN_BY_HOST.exec(failure.message)) || [];
+  if (problem !== undefined) return { ...run, failure: failureFromMessage(problem) };
   const { kind, subject } = failure.blame;
   const thrown = kind === "exception" ? thrownAgain(instance, failure, subject) : undefined;
   if (thrown instanceof ProgramError) {

@@ -9,13 +9,14 @@ import { readsTerm } from "../../language/compile/specification.ts";
 import { printValue, type Value } from "../../language/compile/values.ts";
 import {
   loadRecordedAdo,
+  NoSpecification,
   type RecordedAdo,
   type RecordedAdoOptions,
   recordedObject,
 } from "../../language/recorded-specification.ts";
 import { ProgramError } from "../../language/syntax/errors.ts";
 import { printJson } from "../../nodes/calls/print-json.ts";
-import type { Json } from "../../nodes/hosts/host.ts";
+import { HostError, type Json } from "../../nodes/hosts/host.ts";
 import { METHOD_CALL_PARTS, unknownMethodError } from "./own-service.ts";
 import { type MethodCall, type MethodReply, type Service, UnsupportedRequestError } from "./service.ts";
 
@@ -26,7 +27,7 @@ type FieldValues = readonly Value[];
  * The ADO `name` of an `.ado` file as a service, whose methods a client calls as in `await client.service("lock").tryAcquire()`.
  * Properties see its fields. Values are JSON: `None` is `null`, `Some(x)` is `x`, a tuple is a list, a record or a map is an object,
  * and a member of an enumeration is its name. `me` is the number of the client.
- * @throws Error if the file has no such ADO, or has a mistake
+ * @throws TypeError if the file has no such ADO, or has a mistake
  */
 export function adoService<Fields = { readonly [field: string]: Json }>(
   file: URL | string,
@@ -56,7 +57,7 @@ export function adoService<Fields = { readonly [field: string]: Json }>(
 /**
  * The ADO `name` of an `.ado` file as the `object` of a model of clients. Each operation of the workload must be one of its methods.
  * Values are written as for {@link adoService}.
- * @throws Error if the file has no such ADO, or has a mistake
+ * @throws TypeError if the file has no such ADO, or has a mistake
  */
 export function adoObject(file: URL | string, name: string): SequentialObject<unknown> {
   const { files, ...recorded } = readAdo(file, name, "specification");
@@ -66,8 +67,12 @@ export function adoObject(file: URL | string, name: string): SequentialObject<un
     files,
     apply(fields, method, args) {
       const call = { method, args: args as readonly Json[] };
-      requireFittingCall(recorded, call);
-      return applyCall(object, fields, call);
+      try {
+        requireFittingCall(recorded, call);
+        return applyCall(object, fields, call);
+      } catch (error) {
+        throw error instanceof UnsupportedRequestError ? new HostError(`object: ${error.message}`) : error;
+      }
     },
   };
   return called;
@@ -85,14 +90,18 @@ function readAdo(
   const files: string[] = [];
   const readFile = (path: string): string => {
     if (!statSync(path, { throwIfNoEntry: false })?.isFile())
-      throw new Error(
+      throw new TypeError(
         `there is no file ${path}; for one beside the model, write new URL("./NAME", import.meta.url)`,
       );
     files.push(resolve(path));
     return new TextDecoder().decode(readFileSync(path));
   };
   const path = displayPath(sourcePathOf(file));
-  return { ...loadRecordedAdo({ file: path, source: readFile(path), name, role, readFile }), files };
+  try {
+    return { ...loadRecordedAdo({ file: path, source: readFile(path), name, role, readFile }), files };
+  } catch (error) {
+    throw error instanceof NoSpecification ? new TypeError(error.message) : error;
+  }
 }
 
 type AdoCall = Pick<MethodCall, "method" | "args" | "caller">;

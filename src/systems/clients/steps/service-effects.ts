@@ -1,6 +1,8 @@
 /** What requests and time do to services. The results are remembered, since the same few recur. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
+import { userCodeLocation } from "../../../modelling/model/stack.ts";
+import { thrownText } from "../../../modelling/model/thrown.ts";
 import { asJson } from "../../../modelling/schema/plain/json.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { CLOCK_START_MILLISECONDS } from "../../nodes/hosts/epoch.ts";
@@ -82,7 +84,12 @@ export class ServiceEffects {
         const after = changedTo(before, current, keepsEarlier && own.mayBeStale !== undefined);
         return { after, reply, readsClock, changesState: after !== before };
       } catch (error) {
-        throw error instanceof UnsupportedRequestError ? new HostError(`${name}: ${error.message}`) : error;
+        if (error instanceof UnsupportedRequestError) throw new HostError(`${name}: ${error.message}`);
+        const place = userCodeLocation(error);
+        if (place === undefined) throw error;
+        throw new HostError(
+          `${place}: the service ${name} throws on ${own.requestText(request)}: ${thrownText(error)}`,
+        );
       }
     });
   }

@@ -1,6 +1,5 @@
 /** Words the steps and states of clients, for labels and traces. */
 
-import { readFileSync } from "node:fs";
 import { basename, isAbsolute } from "node:path";
 import { displayPath } from "../../../modelling/model/stack.ts";
 import type { SourceLine, StepSummary } from "../../../modelling/model/step-summary.ts";
@@ -29,8 +28,15 @@ const FAILURE_WORDS = {
 export class ClientStepWriter {
   readonly #services: readonly NamedService[];
   readonly #histories: ClientHistories;
+  readonly #textOf: (file: string) => string;
 
-  constructor(services: readonly NamedService[], histories: ClientHistories) {
+  /** @param textOf gives the text that clients run for a file */
+  constructor(
+    services: readonly NamedService[],
+    histories: ClientHistories,
+    textOf: (file: string) => string,
+  ) {
+    this.#textOf = textOf;
     this.#services = services;
     this.#histories = histories;
   }
@@ -64,7 +70,7 @@ export class ClientStepWriter {
       cause: this.#causeOf(step, earlier),
       effects,
     };
-    return { summary, ...(place && { source: sourceLineAt(place) }) };
+    return { summary, ...(place && { source: sourceLineAt(place, this.#textOf(place.file)) }) };
   }
 
   requestText({ service, request }: AddressedRequest): string {
@@ -175,7 +181,7 @@ export function fileNameInReports(file: string): string {
   return isAbsolute(path) ? basename(file) : path.replaceAll("\\", "/");
 }
 
-function sourceLineAt({ file, line }: CodePlace): SourceLine {
-  const text = readFileSync(file, "utf8").split(/\r\n?|\n/)[line - 1] ?? "";
+function sourceLineAt({ file, line }: CodePlace, whole: string): SourceLine {
+  const text = whole.split(/\r\n?|\n/)[line - 1] ?? "";
   return { file: fileNameInReports(file), line, text: text.trim() };
 }
