@@ -22,11 +22,10 @@ const THROWN_BY_HOST = / threw HostError: (.*)/s;
 export function locateFailure(run: Run, instance: Instance): Run {
   const { failure } = run;
   if (failure?.blame === undefined) return run;
-  // The step or property that first meets a problem of the clients' code has no part in it.
-  const [, problem] = (runsClientCode(instance) && THROWN_BY_HOST.exec(failure.message)) || [];
-  if (problem !== undefined) return { ...run, failure: failureFromMessage(problem) };
   const { kind, subject } = failure.blame;
   const thrown = kind === "exception" ? thrownAgain(instance, failure, subject) : undefined;
+  const [, problem] = (runsClientCode(instance) && THROWN_BY_HOST.exec(failure.message)) || [];
+  if (problem !== undefined) return { ...run, failure: failureOfClients(problem, thrown) };
   if (thrown instanceof ProgramError) {
     const { message: programError, place } = thrown;
     return { ...run, failure: { ...failure, programError, ...(place && { place }) } };
@@ -34,6 +33,14 @@ export function locateFailure(run: Run, instance: Instance): Run {
   const place = userCodeLocation(thrown) ?? userCodeLocation(declarationIn(instance, subject));
   if (place === undefined) return run;
   return { ...run, failure: { ...failure, message: `${failure.message} (${place})`, place } };
+}
+
+/** The step or property that first meets a problem of the clients or their services has no part in it, so it is not named. */
+function failureOfClients(problem: string, thrown: unknown): ToolOrModelFailure {
+  const place = userCodeLocation((thrown as Error | undefined)?.cause ?? thrown);
+  return place === undefined
+    ? failureFromMessage(problem)
+    : { ...failureFromMessage(`${problem} (${place})`), place };
 }
 
 const propertyIn = (

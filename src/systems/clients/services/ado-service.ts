@@ -32,7 +32,7 @@ type FieldValues = readonly Value[];
 export function adoService<Fields = { readonly [field: string]: Json }>(
   file: URL | string,
   name: string,
-): Service<{ fields: FieldValues }, Fields, MethodCall, MethodReply> {
+): Service<{ fields: FieldValues }, NoInfer<Fields>, MethodCall, MethodReply> {
   const { files, ...recorded } = readAdo(file, name, "service");
   const { ado, forms, fieldForms } = recorded;
   const object = recordedObject(ado, forms);

@@ -1,7 +1,6 @@
 /** What requests and time do to services. The results are remembered, since the same few recur. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { userCodeLocation } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { asJson } from "../../../modelling/schema/plain/json.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
@@ -85,10 +84,9 @@ export class ServiceEffects {
         return { after, reply, readsClock, changesState: after !== before };
       } catch (error) {
         if (error instanceof UnsupportedRequestError) throw new HostError(`${name}: ${error.message}`);
-        const place = userCodeLocation(error);
-        if (place === undefined) throw error;
         throw new HostError(
-          `${place}: the service ${name} throws on ${own.requestText(request)}: ${thrownText(error)}`,
+          `the service ${name} throws on ${own.requestText(request)}: ${thrownText(error)}`,
+          { cause: error },
         );
       }
     });

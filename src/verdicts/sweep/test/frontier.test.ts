@@ -110,3 +110,10 @@ test("a sweep searches costly bounds with symmetry first, and then again without
     "3 exhaustive",
   ]);
 });
+
+test("a sweep keeps a cut-off at its default, and doubles it only for as long as searches use it up", () => {
+  const space = modelSpace([axis("requests", "cut-off", [1, 20, 1000])]);
+  expect(textsOf(turnsOf(new SweepFrontier(space)))).toEqual(["20"]);
+  const needing50 = ({ choice }: SweepSearchTask) => (choice[0]! < 50 ? { usedUp: ["requests"] } : {});
+  expect(textsOf(turnsOf(new SweepFrontier(space), needing50))).toEqual(["20", "40", "80"]);
+});
