@@ -203,6 +203,23 @@ describe.runIf(isLong)("the other commands on a model of clients", () => {
     expect((await muchado(["replay"], { cwd })).stdout).not.toMatch(/^still fails/);
   });
 
+  test("the explorer offers the faults of a request, and the list and the estimate know the model", async () => {
+    const cwd = countingProject(["addSafely"]);
+    let moves = Promise.resolve("");
+    await muchado(["explore", "check.ts"], {
+      cwd,
+      meanwhile(child) {
+        child.stdout!.once("data", (url) => {
+          moves = fetch(`${String(url).trim()}moves?way=0.0`).then((answer) => answer.text());
+          moves.finally(() => child.kill("SIGINT"));
+        });
+      },
+    });
+    expect(await moves).toContain("lost(move: c1: store.get(), connection cut)");
+    expect((await muchado(["list", "check.ts"], { cwd })).stdout).toContain("no-trap, counted, calls-end");
+    expect((await muchado(["estimate", "check.ts"], { cwd })).stdout).toMatch(/states +\d+, counted/);
+  });
+
   test("a proof is refused with its reason", async () => {
     const { exitCode, stdout } = await muchado(["prove", "check.ts"], {
       cwd: countingProject(["addSafely"]),
