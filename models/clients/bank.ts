@@ -1,12 +1,7 @@
 /** Checks `bank.client.ts`, and its mutants. The services and the specification are the ADOs of `../applications/transactions.ado`. */
 
 import type { Mutant } from "../../src/index.ts";
-import {
-  adoObject,
-  adoService,
-  type ClientOptions,
-  clientModel,
-} from "../../src/systems/clients/clients.ts";
+import { adoObject, adoService, type ClientOptions, clientModel } from "../../src/systems/clients/clients.ts";
 import { mutantsOf } from "../mutants/mutants-of.ts";
 
 const program = new URL("../applications/transactions.ado", import.meta.url);

@@ -36,7 +36,12 @@ const object = adoObject(new URL("../applications/kv-lock.ado", import.meta.url)
 const workload: ClientOptions["workload"] = ({ client, call }) => {
   const set = ["set", "a", "x".repeat(client)] as const;
   if (client === 1) return call === 1 ? [set] : [];
-  return call === 1 ? [set, ["get", "a"]] : [["get", "a"], ["getmeta", "a"]];
+  return call === 1
+    ? [set, ["get", "a"]]
+    : [
+        ["get", "a"],
+        ["getmeta", "a"],
+      ];
 };
 
 const storeModel = (name: string, about: string, replace: Changes) =>
