@@ -1,6 +1,6 @@
 /** Tells the user when a reduction may help a run, or has not. */
 
-import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
+import { blackBoxOf, runsClientCode } from "../../../modelling/model/generated-parts.ts";
 import { whyNoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
 import type { DeadValueObstacle } from "../../../search/explore/dead/obstacles.ts";
 import type { WholeSetReadCause } from "../../../search/explore/dead/whole-reads.ts";
@@ -27,6 +27,7 @@ export function withReductionAdvice(run: Run, { instance, properties, isChosen, 
   if (varied !== undefined) return { ...run, reductionAdvice: varied };
   const mayHelp =
     isLong &&
+    !runsClientCode(instance) &&
     run.growing === undefined &&
     (dead ?? order) === undefined &&
     whyNoDeadValues(instance, properties) === undefined;

@@ -1,6 +1,7 @@
 /** What requests and time do to services. The results are remembered, since the same few recur. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
+import { thrownText } from "../../../modelling/model/thrown.ts";
 import { asJson } from "../../../modelling/schema/plain/json.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { CLOCK_START_MILLISECONDS } from "../../nodes/hosts/epoch.ts";
@@ -43,10 +44,13 @@ export class ServiceEffects {
     this.#numbers = numbers;
   }
 
-  /** The index of the service that a request is for.  @throws HostError if there is none */
-  indexFor(request: ServiceRequest): number {
+  /** A client's request with the service that it is for.  @throws HostError if there is none */
+  address(request: ServiceRequest, caller: number): AddressedRequest {
     const index = this.all.findIndex(({ name, service }) => service.accepts(request, name));
-    if (index >= 0) return index;
+    if (index >= 0) {
+      const isSigned = request.kind === "call" && this.all[index]!.service.needsCaller?.(request);
+      return { service: index, request: isSigned ? { ...request, caller } : request };
+    }
     const names = this.all.map(({ name }) => name).join(", ");
     const what =
       request.kind === "http"
@@ -79,7 +83,11 @@ export class ServiceEffects {
         const after = changedTo(before, current, keepsEarlier && own.mayBeStale !== undefined);
         return { after, reply, readsClock, changesState: after !== before };
       } catch (error) {
-        throw error instanceof UnsupportedRequestError ? new HostError(`${name}: ${error.message}`) : error;
+        if (error instanceof UnsupportedRequestError) throw new HostError(`${name}: ${error.message}`);
+        throw new HostError(
+          `the service ${name} throws on ${own.requestText(request)}: ${thrownText(error)}`,
+          { cause: error },
+        );
       }
     });
   }
