@@ -22,9 +22,9 @@ class Misuse(BaseException):
 
 def failure_of(error: BaseException) -> str:
     """One line such as "KeyError: 2 at raft.py:12", which is the same in every process."""
-    text = _headline(error)
+    text = headline_of(error)
     if error.__cause__ is not None:
-        text += f", caused by {_headline(error.__cause__)}"
+        text += f", caused by {headline_of(error.__cause__)}"
     frames = [(frame.f_code.co_filename, line) for frame, line in traceback.walk_tb(error.__traceback__)]
     places = [f"{os.path.basename(file)}:{line}" for file, line in frames if is_users(file)]
     if isinstance(error, RecursionError) and places:
@@ -33,7 +33,8 @@ def failure_of(error: BaseException) -> str:
     return f"{text} at {places[-1]}" if places else text
 
 
-def _headline(error: BaseException) -> str:
+def headline_of(error: BaseException) -> str:
+    """The class and the message of an exception, in one line and without addresses."""
     try:
         message = " ".join(str(error).split())
     except Exception:

@@ -22,7 +22,7 @@ def launch(task: str, given: str) -> None:
     """For the task `list`, `given` is a plan as JSON. For `serve`, it is a file with one, which pins the sources."""
     # Ctrl-C is no failure of a node.
     signal.signal(signal.SIGINT, signal.SIG_DFL)
-    calls, replies = _take_standard_streams()
+    calls, replies = take_standard_streams()
 
     def reply(value: object) -> None:
         replies.write(json.dumps(value, separators=(",", ":")).encode() + b"\n")
@@ -47,7 +47,7 @@ def launch(task: str, given: str) -> None:
         reply(answer)
 
 
-def _take_standard_streams() -> tuple[BinaryIO, BinaryIO]:
+def take_standard_streams() -> tuple[BinaryIO, BinaryIO]:
     """Keeps stdin and stdout for the protocol. Other code, even in C, then reads nothing and prints to stderr."""
     streams = os.fdopen(os.dup(0), "rb"), os.fdopen(os.dup(1), "wb")
     os.dup2(os.open(os.devnull, os.O_RDONLY), 0)

@@ -57,15 +57,16 @@ def code_files() -> dict[str, str]:
         if not base.startswith("__init__."):
             files["/".join([*name.split(".")[:-1], base])] = file
         elif f"{name.replace('.', '/')}/{base}" not in files:
-            files.update(_files_below(folder, name.replace(".", "/")))
+            files.update(files_below(folder, name.replace(".", "/")))
     return {name: file for name, file in files.items() if os.path.isfile(file)}
 
 
-def _files_below(folder: str, name: str) -> Iterator[tuple[str, str]]:
+def files_below(folder: str, name: str) -> Iterator[tuple[str, str]]:
+    """The modules in the folder of the package `name`, each as its path within the package and its real path."""
     for entry in os.scandir(folder):
         if entry.is_dir(follow_symlinks=False):
             if entry.name.isidentifier() and entry.name != "__pycache__":
-                yield from _files_below(entry.path, f"{name}/{entry.name}")
+                yield from files_below(entry.path, f"{name}/{entry.name}")
         elif entry.name.endswith(tuple(all_suffixes())) and not entry.name.startswith("."):
             yield f"{name}/{entry.name}", os.path.realpath(entry.path)
 

@@ -50,33 +50,38 @@ def begin_node(id: int) -> None:
 
 
 def replace_world() -> None:
-    _replace_time()
-    _replace_datetime()
+    replace_clocks(clock)
     _replace_chance()
-    _replace(threading.Thread, start=_refuse_thread)
+    replace_attributes(threading.Thread, start=_refuse_thread)
     begin_node(0)
 
 
-def _replace(owner: object, **replacements: object) -> None:
+def replace_clocks(clock: Clock) -> None:
+    """Has `time` and `datetime` ask this clock."""
+    _replace_time(clock)
+    _replace_datetime(clock)
+
+
+def replace_attributes(owner: object, **replacements: object) -> None:
     """Leaves out the names that this system lacks."""
     for name, replacement in replacements.items():
         if hasattr(owner, name):
             setattr(owner, name, replacement)
 
 
-def _replace_time() -> None:
+def _replace_time(clock: Clock) -> None:
     for name in ("time", "monotonic", "perf_counter", "process_time", "thread_time", "clock_gettime"):
-        _replace(time, **{name: clock.seconds, f"{name}_ns": clock.nanoseconds})
+        replace_attributes(time, **{name: clock.seconds, f"{name}_ns": clock.nanoseconds})
 
     def convert_now(convert: Callable[[float], object], seconds: float | None = None) -> object:
         return convert(clock.seconds() if seconds is None else seconds)
 
     # Unlike a function, a bound method does not take `self` if a class keeps it, as `logging.Formatter` does.
     for name in ("gmtime", "localtime", "ctime"):
-        _replace(time, **{name: MethodType(convert_now, getattr(time, name))})
+        replace_attributes(time, **{name: MethodType(convert_now, getattr(time, name))})
 
     strftime, asctime = time.strftime, time.asctime
-    _replace(
+    replace_attributes(
         time,
         sleep=clock.sleep,
         asctime=lambda moment=None: asctime(moment or time.localtime()),
@@ -84,7 +89,7 @@ def _replace_time() -> None:
     )
 
 
-def _replace_datetime() -> None:
+def _replace_datetime(clock: Clock) -> None:
     def now(cls: type[datetime.datetime], tz: datetime.tzinfo | None = None) -> datetime.datetime:
         return cls.fromtimestamp(clock.seconds(), tz)
 
@@ -110,9 +115,9 @@ def _replace_chance() -> None:
     def seed_without_entropy(self: random.Random, a: Any = None, version: int = 2) -> None:
         seed(self, random.getrandbits(64) if a is None else a, version)
 
-    _replace(random.Random, seed=seed_without_entropy)
-    _replace(random, seed=vars(random)["_inst"].seed, _urandom=random.randbytes)
-    _replace(os, urandom=random.randbytes)
+    replace_attributes(random.Random, seed=seed_without_entropy)
+    replace_attributes(random, seed=vars(random)["_inst"].seed, _urandom=random.randbytes)
+    replace_attributes(os, urandom=random.randbytes)
 
 
 def _refuse_thread(thread: threading.Thread) -> NoReturn:

@@ -18,6 +18,7 @@ import { sequentialObjectOf } from "../nodes/node-bounds.ts";
 import { ClientAccount } from "./account.ts";
 import type { ClientHost } from "./hosts/client-host.ts";
 import { javascriptClientHost } from "./hosts/javascript/javascript-host.ts";
+import { pythonClientHost } from "./hosts/python/python-host.ts";
 import {
   type ClientOptions,
   checkClientOptions,
@@ -67,7 +68,7 @@ export function clientModel<const S extends Services>(given: ClientOptions<S>): 
   } = options;
   let host: ClientHost | undefined;
   const preparedHost = (): ClientHost => {
-    host ??= javascriptClientHost(codeOptionsOf(options));
+    host ??= (String(options.code).endsWith(".py") ? pythonClientHost : javascriptClientHost)(codeOptionsOf(options));
     host.prepare();
     return host;
   };

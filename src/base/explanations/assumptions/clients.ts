@@ -50,4 +50,21 @@ export const CLIENT_ASSUMPTIONS = {
     example: "Two replies arrive so close together that the handlers of both are half done at once.",
     remedy: "Put a short sleep where the other reply should get in between.",
   },
+  "client-python-sdk": {
+    contracts: ["clients"],
+    summary: "SDKs and shared packages load alike in every client",
+    sentence:
+      "the SDKs and the packages in `shared` draw no id as they load, an SDK's backoff and its own clock change nothing, and no extension in C uses a clock, chance or I/O",
+    example:
+      "A package in `shared` draws its owner's id as it loads. All clients get that id here, and each has its own in production.",
+    remedy: "Take the package out of `shared`, so that each client loads it anew.",
+  },
+  "client-python-threads": {
+    contracts: ["clients"],
+    summary: "the threads of a client change only where they wait",
+    sentence:
+      "a thread runs until it waits for a lock, a time or a reply, and then the thread that has waited longest among the ready ones goes on",
+    example: "Two threads of one client add to a counter without a lock, and one addition is lost.",
+    remedy: "Put a short sleep where the other thread should get in between.",
+  },
 } satisfies AssumptionsById;

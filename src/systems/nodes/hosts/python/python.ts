@@ -7,12 +7,10 @@
  */
 
 import { readFileSync, realpathSync, statSync } from "node:fs";
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname, join, relative, resolve } from "node:path";
 import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
-import { portableFilesDigest, readNormalizedFileBytes } from "../../../../base/toolchain/source-digest.ts";
 import { type Replacement, sourcePathOf } from "../../../../base/toolchain/sources.ts";
-import { packageFolder } from "../../../../modelling/model/stack.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
 import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
@@ -24,9 +22,9 @@ import {
   sourceFilesBelow,
   textsAfterReplacements,
 } from "../process/toolchain.ts";
+import { type CodeFile, digestOfCode, editableFilesOf, isOwn, isPython, PYTHON_KIT, pathsOf } from "./code-files.ts";
 import { installRequirements } from "./install.ts";
 import { DETERMINISTIC_PYTHON_ENV, PythonInterpreter } from "./interpreter.ts";
-import { findInstalledFileCopies, refuseStaleCopy } from "./origins.ts";
 
 /** The options of `python`. Paths are relative to `folder`. */
 export interface PythonOptions {
@@ -69,8 +67,7 @@ export function python(options: PythonOptions): Host {
   );
 }
 
-const KIT = join(packageFolder, "harness", "python");
-const LAUNCH = join(KIT, "launch.py");
+const LAUNCH = join(PYTHON_KIT, "launch.py");
 
 const ASSUMPTIONS = [
   assumptionText("python-globals"),
@@ -80,15 +77,6 @@ const ASSUMPTIONS = [
   assumptionText("python-json"),
   assumptionText("python-exceptions"),
 ];
-
-/** A file of the harness's code, as the kit lists it. */
-interface CodeFile {
-  /** Its path within its package, as in `raft/log.py`. */
-  readonly name: string;
-  readonly path: string;
-  /** Whether pip has put it there. */
-  readonly isInstalled: boolean;
-}
 
 /** What the kit needs to load a harness. */
 interface HarnessLoadPlan {
@@ -110,9 +98,7 @@ function prepareHarness(options: PythonOptions): BuiltProgram {
   const plan = { main, path, installed: installations.map(({ packages }) => packages) };
 
   const code = listCode(interpreter, plan);
-  const copies = findInstalledFileCopies(code.filter((file) => isPython(file) && file.isInstalled));
-  for (const copy of copies)
-    if (!plan.installed.some((packages) => copy.path.startsWith(packages))) refuseStaleCopy(copy);
+  const files = editableFilesOf(code, installations);
   const digest = digestOfCode(code.filter(isPython), [basename(main), replace]);
   const extensions = digestOfBuildInputs(folder, pathsOf(code.filter((file) => !isPython(file))), []);
   return {
@@ -126,11 +112,7 @@ function prepareHarness(options: PythonOptions): BuiltProgram {
       [],
       [digest, interpreter.version, pythonKitDigest(), extensions],
     ),
-    files: [
-      ...pathsOf(code.filter(isOwn)),
-      ...copies.map(({ original }) => original),
-      ...installations.flatMap(({ files }) => files),
-    ],
+    files,
     assumptions: [...ASSUMPTIONS, ...assumptions],
   };
 }
@@ -141,15 +123,12 @@ const KIT_DIGESTS = {
   released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
 };
 
-/** What ties a checkpoint to the kit. */
+/** What ties a checkpoint of nodes to the kit. They use nothing of its part for clients. */
 export function pythonKitDigest(): string {
-  const digest = digestOfBuildInputs(KIT, sourceFilesBelow(KIT), []);
+  const files = sourceFilesBelow(PYTHON_KIT).filter((file) => !relative(PYTHON_KIT, file).includes("clients"));
+  const digest = digestOfBuildInputs(PYTHON_KIT, files, []);
   return digest === KIT_DIGESTS.current ? KIT_DIGESTS.released : digest;
 }
-
-const isPython = ({ name }: CodeFile): boolean => name.endsWith(".py");
-const isOwn = (file: CodeFile): boolean => isPython(file) && !file.isInstalled;
-const pathsOf = (files: readonly CodeFile[]): string[] => files.map(({ path }) => path);
 
 function listCode(interpreter: PythonInterpreter, plan: HarnessLoadPlan): CodeFile[] {
   const listed = interpreter.run([LAUNCH, "list", JSON.stringify(plan)]);
@@ -169,12 +148,6 @@ function keepPlan(plan: HarnessLoadPlan, code: readonly CodeFile[], replace: rea
     writeAtomically(join(out, "plan.json"), whole),
   );
   return join(kept, "plan.json");
-}
-
-/** It is the same wherever the packages lie, and whether or not they are installed. */
-function digestOfCode(files: readonly CodeFile[], more: unknown): string {
-  const named = files.map(({ name, path }) => [name, readNormalizedFileBytes(path).toString("latin1")]);
-  return portableFilesDigest(".", [], [named, more]);
 }
 
 function existing(kind: "file" | "folder", given: string | URL, folder: string): string {
