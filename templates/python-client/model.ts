@@ -1,0 +1,25 @@
+/** The model says who calls the code, and what must be true. Check it with `npx muchado check model.ts`. */
+
+import { clientModel, dynamodb } from "muchado/clients";
+
+const UNITS = 2;
+
+export default clientModel({
+  name: "stock",
+  code: new URL("./stock.py", import.meta.url),
+  services: {
+    db: dynamodb({ tables: { stock: { key: "product", items: [{ product: "tea", units: UNITS }] } } }),
+  },
+  clients: 2,
+  workload: [["reserve", "tea"]],
+  invariants: {
+    "stock-adds-up": ({ services, clients }) => {
+      const taken = UNITS - Number(services.db.stock[0]?.units);
+      const calls = clients.flatMap((client) => client.calls);
+      const least = calls.filter(({ value }) => value === true).length;
+      // A call that is under way, or has thrown, may have taken a unit too.
+      const most = calls.filter(({ value }) => value !== false).length;
+      return (least <= taken && taken <= most) || `units taken: ${taken}; expected ${least} to ${most}`;
+    },
+  },
+});
