@@ -1,6 +1,7 @@
 /** The application in which both versions of Powertools for AWS Lambda are checked: a function that must charge an order once. */
 
 import { type ClientOptions, dynamodb, httpService } from "../../src/systems/clients/clients.ts";
+import { AWS_SDK_FAILURES } from "./findings.ts";
 
 const PAYMENTS_URL = "https://payments.example.com";
 
@@ -32,8 +33,7 @@ export const PAYMENT_OPTIONS = {
     services,
     workload: deliveriesTo("pay"),
     calls: 2,
-    // The SDK retries after each kind of failure alike, and the others would only multiply the states.
-    failures: ["cut"],
+failures: AWS_SDK_FAILURES,
     invariants: {
       "charged-once": ({ services }) => services.payments.charges <= 1 || "the order is charged twice",
     },
