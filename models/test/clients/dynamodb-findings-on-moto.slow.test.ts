@@ -9,9 +9,13 @@ import {
   startDynamoDbProxy,
 } from "../../../src/systems/clients/test/fixtures/loopback.ts";
 import { lacksMoto, type MotoServer, startMoto } from "../../../src/systems/clients/test/fixtures/moto.ts";
-import { buildPlainClient } from "../../../src/systems/clients/test/fixtures/plain-client.ts";
+import { buildPlainClient, type PlainClient } from "../../../src/systems/clients/test/fixtures/plain-client.ts";
+import { plainPythonClient } from "../../../src/systems/clients/test/fixtures/plain-python-client.ts";
 import { sdkClientAt } from "../../../src/systems/clients/test/fixtures/sdk.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
+
+const PAY_IN_TYPESCRIPT = "models/clients/powertools-js/pay.client.ts";
+const PAY_IN_PYTHON = "models/clients/powertools-python/pay.py";
 
 let moto: MotoServer;
 
@@ -31,13 +35,12 @@ async function createTable(TableName: string, ...keys: string[]): Promise<void> 
 }
 
 /** Delivers an order three times. The first delivery is refused, and the second runs while the reply to its `DeleteItem` is lost. */
-async function chargesAfterLostDelete(operation: string): Promise<number> {
+async function chargesAfterLostDelete(call: PlainClient, operation: string): Promise<number> {
   await createTable("records", "id");
   let requests = 0;
   const PAYMENTS_URL = await serveOnLoopback((_, reply) =>
     reply.writeHead(++requests === 1 ? 429 : 201).end(),
   );
-  const call = await buildPlainClient("models/clients/powertools-js/pay.client.ts");
   const pay = (endpoint = moto.endpoint) =>
     call({ operation, args: ["order-1"], endpoint, env: { PAYMENTS_URL } });
   const proxy = await startDynamoDbProxy(moto.endpoint, loseFirstReply("DeleteItem", pay));
@@ -69,11 +72,19 @@ describe.skipIf(!isLong || lacksMoto)("without Muchado", () => {
   afterAll(() => moto.stop());
 
   test("Powertools charges twice if the reply to a DeleteItem is lost", async () => {
-    expect(await chargesAfterLostDelete("pay")).toBe(2);
+    expect(await chargesAfterLostDelete(await buildPlainClient(PAY_IN_TYPESCRIPT), "pay")).toBe(2);
   });
 
   test("Powertools charges once if each record has an owner", async () => {
-    expect(await chargesAfterLostDelete("payWithOwnedRecords")).toBe(1);
+    expect(await chargesAfterLostDelete(await buildPlainClient(PAY_IN_TYPESCRIPT), "payWithOwnedRecords")).toBe(1);
+  });
+
+  test("Powertools for Python charges twice if the reply to a DeleteItem is lost", async () => {
+    expect(await chargesAfterLostDelete(plainPythonClient(PAY_IN_PYTHON), "pay")).toBe(2);
+  });
+
+  test("Powertools for Python charges once if each record has an owner", async () => {
+    expect(await chargesAfterLostDelete(plainPythonClient(PAY_IN_PYTHON), "pay_with_owned_records")).toBe(1);
   });
 
   const UNHANDLED = /^exits with 1: .*ConditionalCheckFailedException.*prolongLease/s;

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { lacksPipForSdk } from "../../../src/systems/clients/test/fixtures/plain-python-client.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { clients } from "../../clients.ts";
 import { check, outcome } from "../fixtures/check.ts";
@@ -29,5 +30,15 @@ describe.skipIf(!isLong)("on DynamoDB", () => {
     "dynamodb-autoincrement",
   ])("%s holds, and is not vacuous", (name) => {
     expect(outcomeOf(name)).toEqual(expect.any(Array));
+  });
+});
+
+describe.skipIf(!isLong || lacksPipForSdk)("Powertools for Python", () => {
+  test("charges an order twice", () => {
+    expect(outcomeOf("powertools-python/charges-twice")).toBe("charged-once, 11 steps: the order is charged twice");
+  });
+
+  test("charges an order once if each record has an owner", () => {
+    expect(outcomeOf("powertools-python/charges-twice-avoided")).toEqual(expect.any(Array));
   });
 });

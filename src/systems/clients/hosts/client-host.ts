@@ -108,6 +108,11 @@ export class ClientHost {
     return this.#process.prepare();
   }
 
+  /** Ends the process of the clients. The next replay starts another. */
+  endProcess(): void {
+    this.#process.endProcess();
+  }
+
   /** Gives a new client these inputs.  @throws HostError if the code cannot be checked; a failure of the client is an outcome */
   replay(start: ClientStart, inputs: readonly ClientInput[]): ClientReplay | { readonly failure: string } {
     try {
