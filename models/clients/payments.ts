@@ -29,13 +29,13 @@ const services = { db: dynamodb({ tables: { records: { key: "id" } } }), payment
 /** The options that do not depend on the language. */
 export const PAYMENT_OPTIONS = {
   about: "a repeated DeleteItem removes the record of another invocation, so an order is charged twice",
-    env: { PAYMENTS_URL },
-    services,
-    workload: deliveriesTo("pay"),
-    calls: 2,
-failures: AWS_SDK_FAILURES,
-    invariants: {
-      "charged-once": ({ services }) => services.payments.charges <= 1 || "the order is charged twice",
-    },
-    sometimes: { charged: ({ services }) => services.payments.charges === 1 },
+  env: { PAYMENTS_URL },
+  services,
+  workload: deliveriesTo("pay"),
+  calls: 2,
+  failures: AWS_SDK_FAILURES,
+  invariants: {
+    "charged-once": ({ services }) => services.payments.charges <= 1 || "the order is charged twice",
+  },
+  sometimes: { charged: ({ services }) => services.payments.charges === 1 },
 } satisfies Partial<ClientOptions<typeof services>>;

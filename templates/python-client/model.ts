@@ -7,6 +7,8 @@ const UNITS = 2;
 export default clientModel({
   name: "stock",
   code: new URL("./stock.py", import.meta.url),
+  // Without this line, the code runs with the packages of your virtual environment.
+  packages: new URL("./requirements.txt", import.meta.url),
   services: {
     db: dynamodb({ tables: { stock: { key: "product", items: [{ product: "tea", units: UNITS }] } } }),
   },

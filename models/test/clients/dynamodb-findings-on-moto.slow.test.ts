@@ -9,7 +9,10 @@ import {
   startDynamoDbProxy,
 } from "../../../src/systems/clients/test/fixtures/loopback.ts";
 import { lacksMoto, type MotoServer, startMoto } from "../../../src/systems/clients/test/fixtures/moto.ts";
-import { buildPlainClient, type PlainClient } from "../../../src/systems/clients/test/fixtures/plain-client.ts";
+import {
+  buildPlainClient,
+  type PlainClient,
+} from "../../../src/systems/clients/test/fixtures/plain-client.ts";
 import { plainPythonClient } from "../../../src/systems/clients/test/fixtures/plain-python-client.ts";
 import { sdkClientAt } from "../../../src/systems/clients/test/fixtures/sdk.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
@@ -76,7 +79,9 @@ describe.skipIf(!isLong || lacksMoto)("without Muchado", () => {
   });
 
   test("Powertools charges once if each record has an owner", async () => {
-    expect(await chargesAfterLostDelete(await buildPlainClient(PAY_IN_TYPESCRIPT), "payWithOwnedRecords")).toBe(1);
+    expect(
+      await chargesAfterLostDelete(await buildPlainClient(PAY_IN_TYPESCRIPT), "payWithOwnedRecords"),
+    ).toBe(1);
   });
 
   test("Powertools for Python charges twice if the reply to a DeleteItem is lost", async () => {

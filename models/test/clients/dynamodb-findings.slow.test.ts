@@ -35,7 +35,9 @@ describe.skipIf(!isLong)("on DynamoDB", () => {
 
 describe.skipIf(!isLong || lacksPipForSdk)("Powertools for Python", () => {
   test("charges an order twice", () => {
-    expect(outcomeOf("powertools-python/charges-twice")).toBe("charged-once, 11 steps: the order is charged twice");
+    expect(outcomeOf("powertools-python/charges-twice")).toBe(
+      "charged-once, 11 steps: the order is charged twice",
+    );
   });
 
   test("charges an order once if each record has an owner", () => {

@@ -36,6 +36,11 @@ export const PROJECT_TEMPLATES = {
     guide: "docs/tutorials/client.md",
     dependencies: ["@aws-sdk/client-dynamodb", "@aws-sdk/lib-dynamodb"],
   },
+  "python-client": {
+    about: "a function on DynamoDB in Python that has a bug, with its check",
+    target: "model.ts",
+    guide: "docs/how-to/python-clients.md",
+  },
   javascript: {
     about: "a replicated log in JavaScript, with its harness",
     target: "model.ts",

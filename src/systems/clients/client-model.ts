@@ -68,7 +68,9 @@ export function clientModel<const S extends Services>(given: ClientOptions<S>): 
   } = options;
   let host: ClientHost | undefined;
   const preparedHost = (): ClientHost => {
-    host ??= (String(options.code).endsWith(".py") ? pythonClientHost : javascriptClientHost)(codeOptionsOf(options));
+    host ??= (String(options.code).endsWith(".py") ? pythonClientHost : javascriptClientHost)(
+      codeOptionsOf(options),
+    );
     host.prepare();
     return host;
   };

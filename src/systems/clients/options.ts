@@ -20,7 +20,7 @@ export type Services = { readonly [name: string]: Pick<Service, "initial" | "vie
 export interface ClientOptions<S extends Services = Services> {
   readonly name: string;
   readonly about?: string;
-  /** The file whose exported functions are the operations: `new URL("./pay.ts", import.meta.url)`. Do not import it. */
+  /** The file whose exported functions are the operations: `new URL("./pay.ts", import.meta.url)`, or a `.py` file. Do not import it. */
   readonly code: URL | string;
   readonly services: S;
   /** The calls among which each client chooses, each as `["operation", ...arguments]`. Clients and their calls count from 1. */
@@ -53,7 +53,10 @@ export interface ClientOptions<S extends Services = Services> {
   readonly without?: readonly "calls-end"[];
   /** The environment of the clients. They get nothing of yours. */
   readonly env?: { readonly [name: string]: string };
-  /** A file that pins packages to install into the cache, in the format of `package-lock.json`. The project's own come first. */
+  /**
+   * A file that pins packages to install into the cache. For JavaScript it has the format of `package-lock.json`, and the project's own
+   * packages come first. For Python it has pip's requirements, which come before the virtual environment.
+   */
   readonly packages?: URL | string;
   /** Packages that are loaded once for all clients, because they cannot be bundled or load slowly. They must keep no state. */
   readonly shared?: readonly string[];

@@ -111,7 +111,9 @@ class _Listing:
 
     def exchange(self, reply: Mapping[str, object]) -> list[Input]:
         found = list_code_files(self._plan["code"])
-        files = [{"name": name, "path": path, "isInstalled": is_installed(path)} for name, path in found.items()]
+        files = [
+            {"name": name, "path": path, "isInstalled": is_installed(path)} for name, path in found.items()
+        ]
         shared = SDK_PACKAGES | frozenset(self._plan["shared"])
         imported_later = sorted(shared & {name.partition("/")[0] for name in found})
         self.finish({"files": files, "preloaded": [*list_preloadable_modules(shared), *imported_later]})

@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import dataclasses
 import math
-from collections.abc import Mapping, Set as AbstractSet
+from collections.abc import Mapping
+from collections.abc import Set as AbstractSet
 from decimal import Decimal
 from enum import Enum
 
@@ -38,7 +39,8 @@ def _plain_number(number: float | Decimal) -> object:
         raise TypeError(f"it has the number {number}")
     if number != int(number):
         return float(number)
-    return int(number) if abs(number) <= _MAX_EXACT_INTEGER else str(int(number))
+    whole = int(number)
+    return whole if abs(whole) <= _MAX_EXACT_INTEGER else str(whole)
 
 
 def _sort_key(value: object) -> tuple[float, str]:

@@ -171,4 +171,6 @@ class RunningClient:
 def _explain(error: BaseException) -> str:
     if not isinstance(error, ModuleNotFoundError):
         return failure_of(error)
-    return f"{failure_of(error)}. Install it for {sys.executable}, or list it in the file that `packages` names"
+    return (
+        f"{failure_of(error)}. Install it for {sys.executable}, or list it in the file that `packages` names"
+    )

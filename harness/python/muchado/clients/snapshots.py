@@ -20,7 +20,7 @@ from .caches import cache
 from .running import Input, InputSource
 from .scheduler import scheduler
 
-_MAX_SNAPSHOTS = 32
+_MAX_SNAPSHOTS = 64
 """Each takes a few megabytes of its own."""
 
 _DEATH = "the client's process has ended, or it hangs where Muchado cannot see, as in an extension in C"

@@ -24,6 +24,7 @@ const SYNONYMS = new Map([
   ["ado", "application"],
   ["clients", "client"],
   ["dynamodb", "client"],
+  ["boto3", "python-client"],
 ]);
 
 /** Without a kind, it lists them.  @returns the exit code.  @throws UsageError */

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageFolder } from "../../../modelling/model/stack.ts";
+import { lacksPipForSdk } from "../../../systems/clients/test/fixtures/plain-python-client.ts";
 import { lacksJava } from "../../../systems/nodes/hosts/java/test/fixtures/java.ts";
 import { lacksPython } from "../../../systems/nodes/hosts/python/test/fixtures/python.ts";
 import { lacksCargo } from "../../../systems/nodes/test/fixtures/cargo.ts";
@@ -14,12 +15,16 @@ const LACKS_COMPILER: { readonly [page: string]: boolean } = {
   "docs/how-to/go.md": lacksGo,
   "docs/how-to/java.md": lacksJava,
   "docs/how-to/python.md": lacksPython,
+  "docs/how-to/python-clients.md": lacksPipForSdk,
+  "docs/findings/python-traps.md": lacksPipForSdk,
   "docs/how-to/rust.md": lacksCargo,
 };
 
 /** For each page whose further examples take long, the heading from which only the long tier runs its commands. */
 const LONG_FROM: { readonly [page: string]: string } = {
   "docs/tutorials/client.md": "## Check a published package",
+  "docs/how-to/python-clients.md": "## Find the bug",
+  "docs/findings/python-traps.md": "## PynamoDB",
 };
 
 const read = (page: string): string => readFileSync(join(packageFolder, page), "utf8");

@@ -10,7 +10,7 @@ const read = (cwd: string, path: string): string => readFileSync(join(cwd, path)
 test("without a kind, init lists the kinds and writes nothing", async () => {
   const cwd = folder();
   const { exitCode, stdout } = await muchado(["init"], { cwd });
-  const listed = [...stdout.matchAll(/^ {2}(\w+) /gm)].map(([, kind]) => kind);
+  const listed = [...stdout.matchAll(/^ {2}(\S+) /gm)].map(([, kind]) => kind);
   expect([exitCode, listed, readdirSync(cwd)]).toEqual([0, Object.keys(PROJECT_TEMPLATES), []]);
 });
 

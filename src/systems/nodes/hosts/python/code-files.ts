@@ -32,7 +32,10 @@ export function digestOfCode(files: readonly CodeFile[], more: unknown): string 
  * The files by which the user changes the code: their own, the originals of those that pip has copied, and the requirements.
  * @throws HostError if the user's environment has a copy of a file that has been edited since
  */
-export function editableFilesOf(code: readonly CodeFile[], installations: readonly PipInstallation[]): string[] {
+export function editableFilesOf(
+  code: readonly CodeFile[],
+  installations: readonly PipInstallation[],
+): string[] {
   const copies = findInstalledFileCopies(code.filter((file) => isPython(file) && file.isInstalled));
   for (const copy of copies)
     if (!installations.some(({ packages }) => copy.path.startsWith(packages))) refuseStaleCopy(copy);

@@ -22,7 +22,15 @@ import {
   sourceFilesBelow,
   textsAfterReplacements,
 } from "../process/toolchain.ts";
-import { type CodeFile, digestOfCode, editableFilesOf, isOwn, isPython, PYTHON_KIT, pathsOf } from "./code-files.ts";
+import {
+  type CodeFile,
+  digestOfCode,
+  editableFilesOf,
+  isOwn,
+  isPython,
+  PYTHON_KIT,
+  pathsOf,
+} from "./code-files.ts";
 import { installRequirements } from "./install.ts";
 import { DETERMINISTIC_PYTHON_ENV, PythonInterpreter } from "./interpreter.ts";
 
@@ -125,7 +133,9 @@ const KIT_DIGESTS = {
 
 /** What ties a checkpoint of nodes to the kit. They use nothing of its part for clients. */
 export function pythonKitDigest(): string {
-  const files = sourceFilesBelow(PYTHON_KIT).filter((file) => !relative(PYTHON_KIT, file).includes("clients"));
+  const files = sourceFilesBelow(PYTHON_KIT).filter(
+    (file) => !relative(PYTHON_KIT, file).includes("clients"),
+  );
   const digest = digestOfBuildInputs(PYTHON_KIT, files, []);
   return digest === KIT_DIGESTS.current ? KIT_DIGESTS.released : digest;
 }

@@ -58,7 +58,9 @@ describe.skipIf(lacksPython)("a client in Python", () => {
 
   test("keeps its state from call to call, and shares none with another history, even in the standard library", () => {
     const counted = [call("count"), methodReply(0)];
-    const ends = [counted, [...counted, ...counted], [...counted, ...counted], counted].map((inputs) => endOf(probe, inputs));
+    const ends = [counted, [...counted, ...counted], [...counted, ...counted], counted].map((inputs) =>
+      endOf(probe, inputs),
+    );
     expect([...ends, endOf(probe, counted, 2)]).toEqual([1, 2, 2, 1, 1]);
   });
 
@@ -106,7 +108,9 @@ describe.skipIf(lacksPython)("a client in Python", () => {
 
 describe.skipIf(lacksPython)("the threads of a client in Python", () => {
   test("run a heartbeat on a weak timer, which ends when its event is set", () => {
-    expect(outcomesOf(probe, [call("work_with_heartbeat"), timer(1), methodReply(null, 1), timer(0)])).toEqual([
+    expect(
+      outcomesOf(probe, [call("work_with_heartbeat"), timer(1), methodReply(null, 1), timer(0)]),
+    ).toEqual([
       {
         timers: [
           { id: 0, delay: 5000 },
@@ -128,7 +132,11 @@ describe.skipIf(lacksPython)("the threads of a client in Python", () => {
 
   test("wait for a lock that another holds during its request", () => {
     const outcomes = outcomesOf(probe, [call("contend"), methodReply(1), methodReply(2)]);
-    expect(outcomes.map(({ requests, ended }) => requests?.length ?? ended)).toEqual([1, 1, { value: [1, 2] }]);
+    expect(outcomes.map(({ requests, ended }) => requests?.length ?? ended)).toEqual([
+      1,
+      1,
+      { value: [1, 2] },
+    ]);
   });
 });
 
@@ -150,14 +158,20 @@ describe.skipIf(lacksPython)("what goes wrong in a client in Python", () => {
   test.for([
     ["coroutine", /^`coroutine` is a coroutine of asyncio\. Muchado orders threads where they block/],
     ["run_loop", /^the client runs an event loop of asyncio at probe.py:\d+\. /],
-    ["return_object", /^the result of `return_object` must be plain data: it has a value of the type object$/],
+    [
+      "return_object",
+      /^the result of `return_object` must be plain data: it has a value of the type object$/,
+    ],
     ["gathr", /^probe.py has no public function `gathr`; did you mean gather\?$/],
   ] as const)("a call of %s is refused with the reason", ([operation, message]) => {
     expect(() => outcomesOf(probe, [call(operation)])).toThrow(message);
   });
 
   test.for([
-    ["import nowhere_to_be_found", /^a.py could not be loaded: ModuleNotFoundError.* at a.py:1\. Install it for /],
+    [
+      "import nowhere_to_be_found",
+      /^a.py could not be loaded: ModuleNotFoundError.* at a.py:1\. Install it for /,
+    ],
     ["def (", /^a.py could not be loaded: SyntaxError: .*line 1/],
   ] as const)("the file `%s` is refused before the search", ([source, message]) => {
     expect(() => hostOf(writeClientFiles({ "a.py": source })).prepare()).toThrow(message);
@@ -171,18 +185,24 @@ describe.skipIf(lacksPython)("the real world of a client in Python", () => {
     onTestFinished(() => void server.close());
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
-    expect(endOf(probe, [call("post", `http://127.0.0.1:${port}/`), httpReply(200, "model")])).toEqual([200, "model"]);
+    expect(endOf(probe, [call("post", `http://127.0.0.1:${port}/`), httpReply(200, "model")])).toEqual([
+      200,
+      "model",
+    ]);
     for (const what of ["tcp", "udp", "listen"])
       expect(() => outcomesOf(probe, [call("attempt", what, port)])).toThrow(/real I\/O: .* at probe.py:\d+/);
     // The server accepts in order, so this connection would come after any of the client's.
     expect(await text(connect(port, "127.0.0.1"))).toBe("1");
   });
 
-  test.for(["write", "subprocess", "multiprocessing"])("%s is refused, even if it catches every error", (what) => {
-    const file = join(dirname(writeClientFiles({ "empty.txt": "" })), "made");
-    expect(() => outcomesOf(probe, [call("attempt", what, file)])).toThrow(/^the client does real I\/O/);
-    expect(existsSync(file)).toBe(false);
-  });
+  test.for(["write", "subprocess", "multiprocessing"])(
+    "%s is refused, even if it catches every error",
+    (what) => {
+      const file = join(dirname(writeClientFiles({ "empty.txt": "" })), "made");
+      expect(() => outcomesOf(probe, [call("attempt", what, file)])).toThrow(/^the client does real I\/O/);
+      expect(existsSync(file)).toBe(false);
+    },
+  );
 
   test("it has dummy credentials and an empty home, and cannot read the user's credentials", () => {
     const credentials = writeClientFiles({ ".aws/credentials": "[default]" });
@@ -190,7 +210,11 @@ describe.skipIf(lacksPython)("the real world of a client in Python", () => {
     vi.stubEnv("AWS_SESSION_TOKEN", "of the user");
     const host = hostOf(PROBE, { env: { TABLE: "orders" } });
     const [env, home] = endOf(host, [call("environment")]) as [object, string[]];
-    expect(env).toMatchObject({ TABLE: "orders", AWS_ACCESS_KEY_ID: "dummy", AWS_EC2_METADATA_DISABLED: "true" });
+    expect(env).toMatchObject({
+      TABLE: "orders",
+      AWS_ACCESS_KEY_ID: "dummy",
+      AWS_EC2_METADATA_DISABLED: "true",
+    });
     expect([Object.values(env).includes("of the user"), home]).toEqual([false, []]);
     expect(() => outcomesOf(host, [call("attempt", "read", credentials)])).toThrow(/reads your credentials/);
   });
@@ -208,7 +232,12 @@ describe.skipIf(lacksPython)("the code of a client in Python", () => {
     const code = writeClientFiles(PROJECT);
     const host = hostOf(code);
     const { digest, files } = host.prepare();
-    expect(files.map((file) => basename(file)).sort()).toEqual(["__init__.py", "calls.py", "ids.py", "later.py"]);
+    expect(files.map((file) => basename(file)).sort()).toEqual([
+      "__init__.py",
+      "calls.py",
+      "ids.py",
+      "later.py",
+    ]);
     writeFileSync(join(dirname(code), "../later.py"), "VALUE = 2");
     expect(endOf(host, [call("run")])).toEqual([expect.any(String), 1]);
     expect(hostOf(code).prepare().digest).not.toBe(digest);
@@ -220,7 +249,10 @@ describe.skipIf(lacksPython)("the code of a client in Python", () => {
   });
 
   test("a package in `shared` loads once for all clients", () => {
-    const code = writeClientFiles({ "a.py": "import ids\ndef run(): return ids.ID", "ids.py": PROJECT["app/ids.py"] });
+    const code = writeClientFiles({
+      "a.py": "import ids\ndef run(): return ids.ID",
+      "ids.py": PROJECT["app/ids.py"],
+    });
     const host = hostOf(code, { shared: ["ids"] });
     expect(endOf(host, [call("run")], 1)).toMatch(/^[\da-f-]{36}$/);
     expect(endOf(host, [call("run")], 2)).toBe(endOf(host, [call("run")], 1));

@@ -43,7 +43,9 @@ describe.skipIf(!isLong || lacksPipForSdk)("a client in Python", () => {
     ["urllib3", "ProtocolError", "ReadTimeoutError"],
     ["httpx", "ReadError", "ReadTimeout"],
   ] as const)("%s gets the reply, or raises %s or %s", ([name, ...errors]) => {
-    const ends = [httpReply(200, "ok"), CUT, TIMEOUT].map((answer) => endOf(host, [call("get_with", name), answer]));
+    const ends = [httpReply(200, "ok"), CUT, TIMEOUT].map((answer) =>
+      endOf(host, [call("get_with", name), answer]),
+    );
     expect(ends.map((end) => String(end).split(":")[0])).toEqual(["ok", ...errors]);
   });
 
