@@ -127,7 +127,7 @@ function prepareHarness(options: PythonOptions): BuiltProgram {
 
 /** The current kit goes on from the checkpoints of the released one: its dumps only leave out more of Python's own caches. */
 const KIT_DIGESTS = {
-  current: "5021d3f8961c0b06024d273a7b7c9609c33c9834d7c373adf09b49e789a7e34b",
+  current: "4c090d8f0d559bc8eaad91e7b88db27491ac92f90f2cc0f1d42a8a5906a4a1a8",
   released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
 };
 
