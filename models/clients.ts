@@ -9,6 +9,7 @@ import { findings as etcd3Findings } from "./clients/etcd3/findings.ts";
 import lockedStore, { mutants as lockedStoreMutants } from "./clients/locked-store.ts";
 import { findings as powertoolsJsFindings } from "./clients/powertools-js/findings.ts";
 import { entry, findingsOf, mutantsOf } from "./entries.ts";
+import { findings as powertoolsPythonFindings } from "./clients/powertools-python/findings.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("reference", lockedStore, "clients/locked-store", []),
@@ -20,6 +21,7 @@ const entries: readonly CatalogEntry[] = [
   ...findingsOf(dynamodbLockClientFindings, "clients/dynamodb-lock-client/findings"),
   ...findingsOf(etcd3Findings, "clients/etcd3/findings"),
   ...findingsOf(powertoolsJsFindings, "clients/powertools-js/findings"),
+  ...findingsOf(powertoolsPythonFindings, "clients/powertools-python/findings"),
 ];
 
 export const clients = entries.map((entry) => ({ ...entry, needsCompiler: true }));

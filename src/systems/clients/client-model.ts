@@ -20,6 +20,7 @@ import { sequentialObjectOf } from "../nodes/node-bounds.ts";
 import { ClientAccount } from "./account.ts";
 import type { ClientCodeOptions, ClientHost } from "./hosts/client-host.ts";
 import { javascriptClientHost } from "./hosts/javascript/javascript-host.ts";
+import { pythonClientHost } from "./hosts/python/python-host.ts";
 import {
   type ClientOptions,
   checkClientOptions,
@@ -79,7 +80,8 @@ function modelAndProcessOf(
   } = options;
   let host: ClientHost | undefined;
   const preparedHost = (): ClientHost => {
-    host ??= javascriptClientHost(withTexts(codeOptionsOf(options), replaced));
+    const hostOf = String(options.code).endsWith(".py") ? pythonClientHost : javascriptClientHost;
+    host ??= hostOf(withTexts(codeOptionsOf(options), replaced));
     host.prepare();
     return host;
   };

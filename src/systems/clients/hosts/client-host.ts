@@ -110,7 +110,7 @@ export class ClientHost {
     return this.#process.prepare();
   }
 
-  /** A later replay starts another process. */
+  /** Ends the process of the clients. The next replay starts another. */
   endProcess(): void {
     this.#process.endProcess();
   }
