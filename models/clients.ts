@@ -8,8 +8,8 @@ import { findings as dynamodbLockClientFindings } from "./clients/dynamodb-lock-
 import { findings as etcd3Findings } from "./clients/etcd3/findings.ts";
 import lockedStore, { mutants as lockedStoreMutants } from "./clients/locked-store.ts";
 import { findings as powertoolsJsFindings } from "./clients/powertools-js/findings.ts";
-import { entry, findingsOf, mutantsOf } from "./entries.ts";
 import { findings as powertoolsPythonFindings } from "./clients/powertools-python/findings.ts";
+import { entry, findingsOf, mutantsOf } from "./entries.ts";
 
 const entries: readonly CatalogEntry[] = [
   entry("reference", lockedStore, "clients/locked-store", []),

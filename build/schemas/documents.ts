@@ -13,14 +13,14 @@ import type { replayDocument } from "../../src/reports/runs/replay-text.ts";
 import type { logValidationDocument } from "../../src/reports/runs/validation.ts";
 import type { Config } from "../../src/verdicts/gate/config.ts";
 import type { KnownViolations } from "../../src/verdicts/gate/known-violations.ts";
-import type { documentToJson, ResultsDocument } from "../../src/verdicts/judge/document.ts";
+import type { ResultsDocument, resultsDocumentToJson } from "../../src/verdicts/judge/document.ts";
 import type { StoredTrace } from "../../src/verdicts/trace/stored-trace.ts";
 
 export interface Documents {
   /** What any command of `muchado` prints with `--json` where it has no answer */
   readonly failure: ReturnType<typeof failureDocument>;
   /** The answer of `muchado check`, `sweep` and `simulate` with `--json`, and of each file that `--out` writes */
-  readonly check: ReturnType<typeof documentToJson>;
+  readonly check: ReturnType<typeof resultsDocumentToJson>;
   /** The answer of `muchado mutants --json` */
   readonly mutants: ReturnType<typeof killMatrixDocument>;
   /** The answer of `muchado mutants --generate --json` */

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { explore, instantiate } from "../../src/index.ts";
-import { searchPlainly } from "../../src/search/explore/plain-search.ts";
+import { runReferenceSearch } from "../../src/search/explore/plain-search.ts";
 import * as tree from "../../src/specifications/ado/ado-21.ts";
 import { catalog } from "../catalog.ts";
 
@@ -23,7 +23,7 @@ describe("paxos has the states that TLC finds for the specification Paxos with 3
   });
 
   test("with 2 ballots on plain data", () => {
-    const { states, edges, depth } = searchPlainly(instantiate(model, { ballots: 2 }));
+    const { states, edges, depth } = runReferenceSearch(instantiate(model, { ballots: 2 }));
     expect([states.length, edges.length, depth]).toEqual([3921, 23_466, 16]);
   });
 });
@@ -52,14 +52,19 @@ function statesOfTrees(clients: number, times: number, methods: number): number 
   return known.size;
 }
 
-function successors(ado: tree.Ado21, clients: number, times: number, methods: number): tree.Ado21[] {
+function successors(
+  ado: tree.Ado2021State,
+  clients: number,
+  times: number,
+  methods: number,
+): tree.Ado2021State[] {
   const open = tree.winnablePullTimes(ado, times);
   const found = open.map((time) => tree.applyAdoPreempt(ado, time));
   for (let client = 0; client < clients; client++) {
     for (const time of open)
       for (const at of tree.pullableCacheIds(ado)) found.push(tree.applyAdoPull(ado, client, time, at));
     for (const at of tree.pushableCaches(ado, client)) found.push(tree.applyAdoPush(ado, client, at));
-    const next = tree.nextCacheOf(ado, client) ?? "";
+    const next = tree.clientNextCacheId(ado, client) ?? "";
     const own = next.split("/").filter((step) => step === `${client}:${tree.cacheTime(next)}`).length - 1;
     if (own < methods) found.push(tree.applyAdoInvoke(ado, client, "m"));
   }

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { threadId } from "node:worker_threads";
 import { WriteError, writeFailureOf } from "./write-error.ts";
 
-export interface WriteOptions {
+export interface AtomicWriteOptions {
   /** Makes a new file with this mode in place of whatever is there. By default, a link is followed and a file keeps its mode. */
   readonly mode?: number;
 }
@@ -14,7 +14,7 @@ export interface WriteOptions {
 export function writeAtomically(
   file: string,
   content: string | Uint8Array,
-  { mode }: WriteOptions = {},
+  { mode }: AtomicWriteOptions = {},
 ): void {
   try {
     const old = mode === undefined ? statSync(file, { throwIfNoEntry: false }) : undefined;

@@ -1,7 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { requireFolderPath, runTool } from "../../../src/systems/nodes/hosts/process/toolchain.ts";
-import { installRequirements } from "../../../src/systems/nodes/hosts/python/install.ts";
+import { installPipRequirements } from "../../../src/systems/nodes/hosts/python/install.ts";
 import { PythonInterpreter } from "../../../src/systems/nodes/hosts/python/interpreter.ts";
 import { lacksPip } from "../../../src/systems/nodes/hosts/python/test/fixtures/python.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
@@ -20,7 +20,9 @@ describe.skipIf(lacksPip)("PySyncObj", () => {
   test("loses an answered write without Muchado", () => {
     const folder = requireFolderPath(harness.folder);
     const interpreter = new PythonInterpreter(folder);
-    const env = { PYTHONPATH: installRequirements(interpreter, join(folder, harness.requirements)).packages };
+    const env = {
+      PYTHONPATH: installPipRequirements(interpreter, join(folder, harness.requirements)).packages,
+    };
     const printed = runTool({ command: interpreter.commandFor("findings/repeated_append.py"), folder, env });
     expect(printed.trim()).toBe("answered: a b c; the next leader has: a b d");
   });

@@ -18,7 +18,7 @@ import { helpText, requestedHelp } from "./options/help.ts";
 import { readSeconds } from "./options/option-values.ts";
 import { argumentsBeforeDoubleDash } from "./options/option-words.ts";
 import { installNoticePrinter } from "./output/notices.ts";
-import { flush, print, proseWidth, watchOutputErrors } from "./output/streams.ts";
+import { flushStdout, print, proseWidth, watchOutputErrors } from "./output/streams.ts";
 
 /** Runs the command in `words`, and ends the process. */
 export async function main(words: readonly string[], loadCatalog: LoadCatalog): Promise<never> {
@@ -29,7 +29,7 @@ export async function main(words: readonly string[], loadCatalog: LoadCatalog): 
     exitProcess(EXIT_ERROR);
   });
   const exitCode = await runCommandLine(words, loadCatalog);
-  await flush();
+  await flushStdout();
   exitProcess(exitCode);
 }
 

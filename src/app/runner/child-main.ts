@@ -2,9 +2,9 @@
 
 import { writeFileSync } from "node:fs";
 import type { LoadCatalog } from "../../modelling/model/catalog.ts";
-import { batchPieces, jsonPieces } from "../../modelling/schema/plain/json-text.ts";
+import { batchTextChunks, jsonTextChunks } from "../../modelling/schema/plain/json-text.ts";
 import { countWithNoun } from "../../reports/text/figures.ts";
-import { documentToJson } from "../../verdicts/judge/document.ts";
+import { resultsDocumentToJson } from "../../verdicts/judge/document.ts";
 import { EXIT_INTERRUPTED } from "../../verdicts/judge/exit-codes.ts";
 import { checkTargets } from "./check.ts";
 import { KnownViolationsFile } from "./files/known-file.ts";
@@ -37,7 +37,7 @@ async function answer(request: CheckRequest, loadCatalog: LoadCatalog): Promise<
     display,
     onRun() {},
   });
-  reply({ ...results, document: documentToJson(results.document) });
+  reply({ ...results, document: resultsDocumentToJson(results.document) });
   return results.document.exitCode;
 }
 
@@ -61,5 +61,5 @@ function report(progress: string): void {
 }
 
 function reply(value: object): void {
-  for (const passage of batchPieces(jsonPieces(value))) writeFileSync(REPLY_PIPE, passage);
+  for (const passage of batchTextChunks(jsonTextChunks(value))) writeFileSync(REPLY_PIPE, passage);
 }

@@ -1,7 +1,7 @@
 /** One run of a model and a system side by side. */
 
 import fc from "fast-check";
-import { auditPath } from "../../modelling/model/audit/audit.ts";
+import { auditTraceSteps } from "../../modelling/model/audit/audit.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import { type PlainStep, stepsOfTransition } from "../../modelling/model/plain.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
@@ -29,7 +29,7 @@ class Difference extends Error {
 }
 
 /** A summary of all observations of a test. */
-export interface ObservationSummary {
+export interface TestObservationSummary {
   isAsked: boolean;
   /** Whether some value was compared. */
   isCompared: boolean;
@@ -43,10 +43,10 @@ export class ModelBasedTestRun<S> {
   readonly #instance: Instance;
   readonly #system: DrivenSystem<S>;
   readonly #first: object;
-  readonly #seen: ObservationSummary;
+  readonly #seen: TestObservationSummary;
   readonly #steps: PlainStep[] = [];
 
-  constructor(instance: Instance, system: DrivenSystem<S>, first: object, seen: ObservationSummary) {
+  constructor(instance: Instance, system: DrivenSystem<S>, first: object, seen: TestObservationSummary) {
     this.#seen = seen;
     this.#instance = instance;
     this.#system = system;
@@ -57,7 +57,8 @@ export class ModelBasedTestRun<S> {
   /** Takes a step on both sides.  @throws Difference */
   async take(step: PlainStep, real: S): Promise<void> {
     const { audited } = this.#seen;
-    if (!audited.has(step.label.action)) auditPath(this.#instance, { first: this.state, steps: [step] }, []);
+    if (!audited.has(step.label.action))
+      auditTraceSteps(this.#instance, { first: this.state, steps: [step] }, []);
     audited.add(step.label.action);
     this.#steps.push(step);
     this.state = step.after;

@@ -6,7 +6,7 @@ import { GO_ASSUMPTIONS } from "./assumptions/go.ts";
 import { JAVA_ASSUMPTIONS } from "./assumptions/java.ts";
 import { JAVASCRIPT_ASSUMPTIONS } from "./assumptions/javascript.ts";
 import { NODE_ASSUMPTIONS } from "./assumptions/nodes.ts";
-import { OBSERVATION_ASSUMPTIONS } from "./assumptions/observations.ts";
+import { NODE_OBSERVATION_ASSUMPTIONS } from "./assumptions/observations.ts";
 import { USER_PROPERTY_ASSUMPTIONS } from "./assumptions/own-properties.ts";
 import { NODE_PROGRAM_ASSUMPTIONS } from "./assumptions/program.ts";
 import { PROOF_ASSUMPTIONS } from "./assumptions/proofs.ts";
@@ -30,7 +30,7 @@ const BY_ID = {
   ...NODE_ASSUMPTIONS,
   ...CLIENT_ASSUMPTIONS,
   ...USER_PROPERTY_ASSUMPTIONS,
-  ...OBSERVATION_ASSUMPTIONS,
+  ...NODE_OBSERVATION_ASSUMPTIONS,
   ...REDUCTION_ASSUMPTIONS,
   ...PROOF_ASSUMPTIONS,
 };
@@ -57,7 +57,7 @@ export interface RunAssumption {
 }
 
 /** The entry of each of a run's sentences, in their order. */
-export function identifyAssumptions(sentences: readonly string[]): RunAssumption[] {
+export function matchAssumptionsToCatalog(sentences: readonly string[]): RunAssumption[] {
   const found = sentences.map((sentence) => matchTemplate(sentence, ASSUMPTIONS));
   // An assumption that several contracts share does not tell which of them the run has.
   const named = new Set<AssumptionContractId>(
@@ -71,7 +71,7 @@ export function identifyAssumptions(sentences: readonly string[]): RunAssumption
 }
 
 /** The fields of a run that rests on these sentences. */
-export const assumptionFields = (
+export const runAssumptionFields = (
   assumptions: readonly string[],
 ): { readonly assumptions?: readonly string[]; readonly assumed?: readonly RunAssumption[] } =>
-  assumptions.length === 0 ? {} : { assumptions, assumed: identifyAssumptions(assumptions) };
+  assumptions.length === 0 ? {} : { assumptions, assumed: matchAssumptionsToCatalog(assumptions) };

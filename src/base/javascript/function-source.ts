@@ -26,7 +26,7 @@ export function originalFunctionText(code: AnyFunction, filler = (_length: numbe
 }
 
 /** A parameter of a function. */
-export interface Parameter {
+export interface ParsedFunctionParameter {
   readonly pattern: Pattern;
   /** Where the function mentions it; nowhere if it is destructured. */
   readonly uses: readonly VariableReference[];
@@ -36,7 +36,10 @@ export interface Parameter {
  * The parameter at a position; `undefined` if there is none, if the function has no source, or if `var` declares
  * it again. The first call loads the parser, so rule out the usual cases before.
  */
-export function functionParameterAt(code: AnyFunction, position: number): Parameter | undefined {
+export function functionParameterAt(
+  code: AnyFunction,
+  position: number,
+): ParsedFunctionParameter | undefined {
   const syntax = syntaxOf(originalFunctionText(code));
   const pattern = syntax?.params[position];
   if (syntax === undefined || pattern === undefined) return undefined;

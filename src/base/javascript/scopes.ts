@@ -81,7 +81,7 @@ export function freeNamesOf(syntax: FunctionNode): Set<string> {
 }
 
 /** The functions and classes that stand between a use and the scope of its variable, innermost first. */
-export function closuresBetween(use: VariableReference, variable: Variable): AnyNode[] {
+export function closuresCapturingReference(use: VariableReference, variable: Variable): AnyNode[] {
   const closures: AnyNode[] = [];
   for (let { scope } = use; scope !== variable.scope; scope = scope.outer!)
     if (scope.closure !== undefined) closures.push(scope.closure);

@@ -92,7 +92,7 @@ export function ensureWritableFolder(folder: string): boolean {
 }
 
 /** Removes the write permission of group and others from a build's files, which a lax umask would leave. */
-export function removeGroupAndOtherWrite(folder: string): void {
+export function restrictWritesToOwner(folder: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: "utf8" })) {
     const stats = lstatSync(join(folder, name));
     if (!stats.isSymbolicLink()) chmodSync(join(folder, name), stats.mode & ~(GROUP_WRITES | OTHERS_WRITE));

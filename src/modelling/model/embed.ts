@@ -1,6 +1,6 @@
 /** Embeds the actions of a system in a larger system. */
 
-import { asDomain, draftPartAtPath, NestedDomain } from "../schema/received.ts";
+import { asDomain, draftPartAtPath, SubstateDomain } from "../schema/received.ts";
 import type { Action } from "./model.ts";
 
 /** Lifts `action` to a larger state that holds the action's own state at `path`. */
@@ -9,7 +9,7 @@ export function embedAction<S>(action: Action<S>, path: readonly string[]): Acti
   return {
     mayBeAbsent,
     parameters: Object.fromEntries(
-      Object.entries(parameters).map(([name, domain]) => [name, new NestedDomain(asDomain(domain), path)]),
+      Object.entries(parameters).map(([name, domain]) => [name, new SubstateDomain(asDomain(domain), path)]),
     ),
     body: (state, choice) => action.body(draftPartAtPath(state, path) as S, choice),
   };

@@ -4,20 +4,20 @@
  */
 
 import type { AnySchemaType } from "../schema/drafts/type.ts";
-import { RecordPlace } from "../schema/types/record.ts";
-import { NestedArrayPlace } from "../schema/types/rows.ts";
+import { MutableRecordType } from "../schema/types/record.ts";
+import { MutableNestedArrayType } from "../schema/types/rows.ts";
 import type { ModelRunRemarks, System } from "./model.ts";
 
 const digests = new WeakMap<AnySchemaType, string>();
 const warnings = new WeakMap<AnySchemaType, readonly string[]>();
-const assumptions = new WeakMap<AnySchemaType, (run: CheckedSettings) => readonly string[]>();
+const assumptions = new WeakMap<AnySchemaType, (run: CheckedRunScope) => readonly string[]>();
 const accounts = new WeakMap<AnySchemaType, AccountWithin>();
 
 /** What a complete search says of some code within a wrapper's system; nothing if that is the code's own system. */
 type AccountWithin = (system: System<unknown>) => ModelRunRemarks | undefined;
 
 /** What a run has checked. Its `properties` are those that it has not found violated. */
-export interface CheckedSettings {
+export interface CheckedRunScope {
   /** Whether it has used symmetry. */
   readonly isPermuted: boolean;
   readonly properties: readonly string[];
@@ -44,7 +44,7 @@ export function registerLegacyDigests(digest: string, compute: () => readonly st
 export const legacyDigestsOf = (digest: string): readonly string[] => formerDigests.get(digest)?.() ?? [];
 
 /** Hears of each call of such code on this thread. Each has its own time limit, so work that makes many is not endless. */
-export const foreignCallHooks = {
+export const foreignCodeCallHooks = {
   onReturn: (): void => {},
   /** Counts the work of a sweep. It gets the number of inputs that a call has replayed, which is 0 if its outcome was shared. */
   onCall: (_inputs: number): void => {},
@@ -54,42 +54,42 @@ export function attachForeignCodeDigest(part: AnySchemaType, digest: string): vo
   digests.set(part, digest);
 }
 
-export function noteForeignWarnings(part: AnySchemaType, texts: readonly string[]): void {
+export function noteForeignCodeWarnings(part: AnySchemaType, texts: readonly string[]): void {
   warnings.set(part, texts);
 }
 
-export function noteForeignAssumptions(
+export function noteForeignCodeAssumptions(
   part: AnySchemaType,
-  of: (run: CheckedSettings) => readonly string[],
+  of: (run: CheckedRunScope) => readonly string[],
 ): void {
   assumptions.set(part, of);
 }
 
-export function attachForeignRunRemarks(part: AnySchemaType, of: AccountWithin): void {
+export function attachForeignCodeRemarks(part: AnySchemaType, of: AccountWithin): void {
   accounts.set(part, of);
 }
 
-export const foreignRunRemarksIn = (system: System<unknown>): ModelRunRemarks[] =>
+export const foreignCodeRemarksIn = (system: System<unknown>): ModelRunRemarks[] =>
   annotationsInType(accounts, system.state).flatMap((of) => of(system) ?? []);
 
 /** The digests attached to the parts of a state, in order. */
 export const foreignCodeDigestsIn = (type: AnySchemaType): string[] => annotationsInType(digests, type);
 
 /** The warnings attached to the parts of a state, each once. */
-export const foreignWarningsIn = (type: AnySchemaType): string[] => [
+export const foreignCodeWarningsIn = (type: AnySchemaType): string[] => [
   ...new Set(annotationsInType(warnings, type).flat()),
 ];
 
 /** The assumptions attached to the parts of a state, each once. */
-export const foreignAssumptionsIn = (type: AnySchemaType, run: CheckedSettings): string[] => [
+export const foreignCodeAssumptionsIn = (type: AnySchemaType, run: CheckedRunScope): string[] => [
   ...new Set(annotationsInType(assumptions, type).flatMap((of) => of(run))),
 ];
 
 export function annotationsInType<Note>(notes: WeakMap<AnySchemaType, Note>, type: AnySchemaType): Note[] {
   const own = notes.get(type);
   if (own !== undefined) return [own];
-  if (type instanceof NestedArrayPlace) return annotationsInType(notes, type.row);
-  return type instanceof RecordPlace
+  if (type instanceof MutableNestedArrayType) return annotationsInType(notes, type.row);
+  return type instanceof MutableRecordType
     ? type.fields.flatMap(([, field]) => annotationsInType(notes, field))
     : [];
 }

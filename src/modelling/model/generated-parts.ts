@@ -7,7 +7,7 @@ import type { BlackBoxNodes } from "./black-box.ts";
 import type { ParameterValues } from "./choice.ts";
 import { type Instance, systemOf } from "./instance.ts";
 import type { Model, System } from "./model.ts";
-import type { PackedStepsFactory } from "./packed-steps.ts";
+import type { PackedSuccessorFactory } from "./packed-steps.ts";
 import type { StepRole } from "./step-role.ts";
 import type { StepSummarizer } from "./step-summary.ts";
 
@@ -15,7 +15,7 @@ export interface GeneratedSystemHooks {
   /** All faults that a run can name, if the system has some only in runs that name them. */
   readonly faultNames?: readonly string[] | undefined;
   /** The search takes these in place of the bodies of the actions. */
-  readonly packedSteps?: PackedStepsFactory | undefined;
+  readonly packedSteps?: PackedSuccessorFactory | undefined;
   readonly summarize?: StepSummarizer;
   readonly blackBox?: BlackBoxNodes;
   /** Whether its steps run the code of clients, for which each thread must start a process. */
@@ -58,7 +58,7 @@ export function setGeneratedSystemHooks(system: System<unknown>, parts: Generate
 export const generatedSystemHooksOf = (instance: Instance): GeneratedSystemHooks =>
   systemOf(instance)?.generated ?? {};
 
-export const packedStepsFactoryOf = (instance: Instance): PackedStepsFactory | undefined =>
+export const packedSuccessorFactoryOf = (instance: Instance): PackedSuccessorFactory | undefined =>
   generatedSystemHooksOf(instance).packedSteps;
 
 export const blackBoxOf = (instance: Instance): BlackBoxNodes | undefined =>
@@ -77,7 +77,7 @@ export const unrequestedFaultNames = (instance: Instance): string[] =>
 
 /** Whether an instance is a program on the ADO: its steps are packed, and its types decide whether clients are interchangeable. */
 export const isAdoProgram = (instance: Instance): boolean =>
-  packedStepsFactoryOf(instance) !== undefined && blackBoxOf(instance) === undefined;
+  packedSuccessorFactoryOf(instance) !== undefined && blackBoxOf(instance) === undefined;
 
 /** Whether random runs can be scenarios, which keep to no restriction and seldom reach the end of a run. */
 export const canRunScenarios = (instance: Instance): boolean =>

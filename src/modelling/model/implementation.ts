@@ -5,7 +5,7 @@
  * methods do.
  */
 
-import type { RecordPlace } from "../schema/types/record.ts";
+import type { MutableRecordType } from "../schema/types/record.ts";
 import type { ModelReference } from "./load.ts";
 import type { Action, Bound } from "./model.ts";
 import type { AdoCacheTree } from "./property.ts";
@@ -27,7 +27,7 @@ export interface AdoImplementation {
  * guards, because they are called only when the query functions allow it.
  */
 export interface Cluster<S> {
-  readonly state: RecordPlace<object, S>;
+  readonly state: MutableRecordType<object, S>;
   /** The steps that are independent of the clients: messages arrive, and nodes act. */
   readonly network: { readonly [action: string]: Action<S> };
 

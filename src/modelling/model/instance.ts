@@ -2,7 +2,7 @@
 
 import { unifyDeclarationOrders } from "../schema/common-order.ts";
 import type { Domain } from "../schema/domain.ts";
-import { withBoundlessTypes, withTypeMode } from "../schema/drafts/boundless.ts";
+import { withBoundlessTypes, withSchemaTypeMode } from "../schema/drafts/boundless.ts";
 import { BitAllocator, type PackedAddress } from "../schema/drafts/layout.ts";
 import { type AccessPatterns, noAccessPatterns } from "../schema/drafts/replaced-parts.ts";
 import type { AnySchemaType } from "../schema/drafts/type.ts";
@@ -10,7 +10,7 @@ import { internedTypesIn } from "../schema/parts.ts";
 import { asDomain } from "../schema/received.ts";
 import { addFaultCounters, positiveBudgets } from "../schema/types/counters.ts";
 import type { InternedType } from "../schema/types/interned.ts";
-import { FAULT_COUNTS_FIELD, fieldAddress, RecordPlace } from "../schema/types/record.ts";
+import { FAULT_COUNTS_FIELD, fieldAddress, MutableRecordType } from "../schema/types/record.ts";
 import type { Assignments } from "./assignments.ts";
 import { checkDeclarations } from "./audit/declarations.ts";
 import { beginElementWriteWatch, markModelUninstrumented } from "./audit/row-watch.ts";
@@ -25,7 +25,7 @@ import {
 import { addCompanionProperties } from "./companions.ts";
 import { declarationSiteOf, originalsByWrapper } from "./declared.ts";
 import { budgetedFaultTransition } from "./fault-budget.ts";
-import { foreignWarningsIn } from "./foreign-code.ts";
+import { foreignCodeWarningsIn } from "./foreign-code.ts";
 import { type Action, BoundsError, type Fairness, type Model, type System } from "./model.ts";
 import type { AdoObjectDrawing, Property } from "./property.ts";
 import type { TwoStageActionBody } from "./stages.ts";
@@ -57,7 +57,7 @@ export interface Instance {
   /** The budget of each fault. A fault with budget 0 cannot happen. */
   readonly budgets: { readonly [fault: string]: number };
   /** The whole state: the system's, and how much of each fault budget is spent. */
-  readonly root: RecordPlace<object, unknown>;
+  readonly root: MutableRecordType<object, unknown>;
   readonly address: PackedAddress;
   /** Length of a packed state in 32-bit words. */
   readonly words: number;
@@ -165,7 +165,7 @@ export function instantiateBoundless(
  * capacity. Its other types keep their limits.  @throws as {@link instantiate} does
  */
 export function instantiateUnpacked(model: Model, bounds: Assignments, faults: Assignments): Instance {
-  return withTypeMode("unpacked", () => {
+  return withSchemaTypeMode("unpacked", () => {
     const chosen = resolveBounds(model, bounds, Number.MAX_SAFE_INTEGER);
     const system = model.system({ ...chosen }, faults);
     checkDeclarations(model, system);
@@ -270,7 +270,7 @@ function build(
     cost: system.cost,
     dead: system.dead,
     isPure: system.isPure === true,
-    warnings: [...(system.warnings ?? []), ...foreignWarningsIn(root)],
+    warnings: [...(system.warnings ?? []), ...foreignCodeWarningsIn(root)],
     source: { system, transitions },
   };
   checkParameters(instance);
@@ -317,7 +317,7 @@ export function compareStates(instance: Instance, a: Int32Array, b: Int32Array):
 export function addressOfPart({ root, address }: Instance, within: AnySchemaType): PackedAddress | undefined {
   const search = (type: AnySchemaType, at: PackedAddress): PackedAddress | undefined => {
     if (type === within) return at;
-    if (!(type instanceof RecordPlace)) return undefined;
+    if (!(type instanceof MutableRecordType)) return undefined;
     for (const [name, field] of type.fields) {
       const found = search(field, fieldAddress(at, name));
       if (found !== undefined) return found;
@@ -351,11 +351,11 @@ function checkParameters(instance: Instance): void {
 /** Counts the record fields within `type` whose type is the same object as `sought`. */
 function occurrences(type: AnySchemaType, sought: AnySchemaType): number {
   if (type === sought) return 1;
-  if (!(type instanceof RecordPlace)) return 0;
+  if (!(type instanceof MutableRecordType)) return 0;
   return type.fields.reduce((sum, [, field]) => sum + occurrences(field, sought), 0);
 }
 
-function layOut(root: RecordPlace<object, unknown>): {
+function layOut(root: MutableRecordType<object, unknown>): {
   address: PackedAddress;
   words: number;
   isTiny: boolean;

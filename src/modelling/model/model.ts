@@ -12,15 +12,14 @@ import { ONE_OPTIONS_OBJECT_ADVICE, requireNoExtraArguments } from "../schema/ar
 import type { Domain } from "../schema/domain.ts";
 import type { AnySchemaType, ValueOf } from "../schema/drafts/type.ts";
 import type { RecordDraft } from "../schema/schema.ts";
-import type { RecordPlace } from "../schema/types/record.ts";
+import type { MutableRecordType } from "../schema/types/record.ts";
 import type {
   AdoObjectDrawing,
   Always,
   Answer,
-  AtEnd,
   Eventually,
   EventuallyAlwaysProperty,
-  EveryStep,
+  EveryStepProperty,
   Hints,
   InfinitelyOften,
   Invariant,
@@ -29,6 +28,7 @@ import type {
   Refines,
   Sometimes,
   Specification,
+  TerminalStateProperty,
 } from "./property.ts";
 
 /** The draft that actions and properties of a state with fields `F` see. */
@@ -87,7 +87,7 @@ export interface Fault<D, _Choice = unknown> extends Action<D> {
 
 /** A system at given bounds. The order of its actions matters: steps are ordered by action, then by choice. */
 export interface System<D, _Choices = unknown> {
-  readonly state: RecordPlace<object, D>;
+  readonly state: MutableRecordType<object, D>;
   /** Creates one first state per choice of its parameters. By default, each field starts at its initial value. */
   readonly init?: Action<D>;
   readonly actions: { readonly [name: string]: Action<D> };
@@ -164,9 +164,9 @@ export interface Vocabulary<D> {
     options?: { isStable?: boolean },
   ): Always<D>;
   /** A property of the states that nothing but faults can change: `atEnd(() => false)` allows no deadlock at all. */
-  atEnd(test: (state: D) => Answer): AtEnd<D>;
+  atEnd(test: (state: D) => Answer): TerminalStateProperty<D>;
   sometimes(test: (state: D) => boolean): Sometimes<D>;
-  step(test: (before: D, after: D) => Answer): EveryStep<D>;
+  step(test: (before: D, after: D) => Answer): EveryStepProperty<D>;
   /** Every fair run reaches a state that passes the test. */
   eventually(test: (state: D) => Answer): Eventually<D>;
   /** In every fair run, whenever `from` holds, the test holds then or later: every request is answered. */

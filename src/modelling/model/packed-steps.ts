@@ -6,7 +6,7 @@
 import type { Instance } from "./instance.ts";
 
 /** Takes all steps of one state, in any order. They must be exactly those of the system's actions and faults. */
-export interface PackedSteps {
+export interface PackedSuccessorGenerator {
   /**
    * For each step, writes its changes to `after` and calls `take` with its transition and its notes. `after` equals `before`
    * at first, and again when `take` returns.
@@ -19,4 +19,4 @@ export interface PackedSteps {
 }
 
 /** Called once for each search, when the numbers of interned values are settled. */
-export type PackedStepsFactory = (instance: Instance) => PackedSteps;
+export type PackedSuccessorFactory = (instance: Instance) => PackedSuccessorGenerator;

@@ -4,13 +4,13 @@
  */
 
 import type { Domain } from "../schema/domain.ts";
-import { runRethrowingSwallowed, runWithSignalsMuted } from "../schema/drafts/alarm.ts";
+import { runDiscardingModelReports, runRethrowingSwallowed } from "../schema/drafts/alarm.ts";
 import { throwWriteWhileChoosing } from "../schema/drafts/code-unit.ts";
 import { StateMisuse } from "../schema/drafts/errors.ts";
 import type { AnySchemaType } from "../schema/drafts/type.ts";
 import { hasSameJsonText } from "../schema/plain/same.ts";
-import { type RunUnwatched, rebindParts } from "../schema/same-parts.ts";
-import { RecordPlace } from "../schema/types/record.ts";
+import { type RunUnwatched, rebindStatePartsToDraft } from "../schema/same-parts.ts";
+import { MutableRecordType } from "../schema/types/record.ts";
 import type { DraftObserver } from "./audit/strict/draft-observer.ts";
 import { strictDraft } from "./audit/strict/strict-draft.ts";
 import { StrictValueViews } from "./audit/strict/strict-values.ts";
@@ -142,7 +142,7 @@ export class ReusableDraft {
     } catch (again) {
       if (again instanceof StateMisuse) return again;
     }
-    return missing === undefined ? cause : runWithSignalsMuted(missing);
+    return missing === undefined ? cause : runDiscardingModelReports(missing);
   }
 
   /** Calls `look` while the draft shows `state`. */
@@ -223,7 +223,7 @@ export function isUntypedParameter([, { type, within }]: Transition["parameters"
 }
 
 /** The choice that a body gets when it runs on `draft`: a chosen part of the state is replaced by that part of `draft`. */
-export function rebindChoice(
+export function rebindChoiceToDraft(
   draft: unknown,
   { parameters, makeChoice }: Transition,
   choice: StepLabel["choice"],
@@ -231,7 +231,7 @@ export function rebindChoice(
   unwatched?: RunUnwatched,
 ): unknown {
   return makeChoice(
-    parameters.some(isUntypedParameter) ? rebindParts(draft, { ...choice }, unwatched) : choice,
+    parameters.some(isUntypedParameter) ? rebindStatePartsToDraft(draft, { ...choice }, unwatched) : choice,
     shown,
   );
 }
@@ -248,7 +248,7 @@ function* tryAll(
     let enabled: unknown;
     try {
       const draft = stage.show(state);
-      const own = rebindChoice(draft, transition, choice);
+      const own = rebindChoiceToDraft(draft, transition, choice);
       enabled = runRethrowingSwallowed(() => {
         const answer: unknown = transition.body(draft, own);
         if (answer instanceof Promise) throw new TypeError("a body cannot be async");
@@ -328,7 +328,7 @@ function valuesOf(
 /** The plain value of the part `within` of a state. */
 export function statePartValue(type: AnySchemaType, value: unknown, within: AnySchemaType): unknown {
   if (type === within) return value;
-  if (!(type instanceof RecordPlace)) return undefined;
+  if (!(type instanceof MutableRecordType)) return undefined;
   for (const [name, field] of type.fields) {
     const found = statePartValue(field, (value as { [name: string]: unknown })[name], within);
     if (found !== undefined) return found;

@@ -1,9 +1,9 @@
 /** The kinds of property: of states, terminal states, steps, abstractions and whole runs. */
 
-import { describeKind } from "../schema/drafts/errors.ts";
+import { valueKindInWords } from "../schema/drafts/errors.ts";
 import type { AnySchemaType } from "../schema/drafts/type.ts";
-import { asJson } from "../schema/plain/json.ts";
-import { isSameData } from "../schema/plain/same.ts";
+import { toPlainJsonValue } from "../schema/plain/json.ts";
+import { isSameJsonValue } from "../schema/plain/same.ts";
 
 /** `true` if the test passes; otherwise an error message, or just `false`. */
 export type Answer = boolean | string;
@@ -31,7 +31,7 @@ export function markInvariantCostly<P extends object>(property: P): P {
 export const isCostlyInvariant = (property: object): boolean => costly.has(property);
 
 /** Holds if the test passes in every reachable terminal state: one that no action, faults aside, can change. */
-export interface AtEnd<D> {
+export interface TerminalStateProperty<D> {
   readonly kind: "atEnd";
   test(state: D): Answer;
 }
@@ -43,7 +43,7 @@ export interface Sometimes<D> {
 }
 
 /** Holds if the test passes for every step, including steps that change nothing. */
-export interface EveryStep<D> {
+export interface EveryStepProperty<D> {
   readonly kind: "step";
   test(before: D, after: D): Answer;
 }
@@ -105,11 +105,11 @@ export interface AdoCacheDrawing {
 }
 
 /** Whether a test passed. @throws TypeError if its result is not an {@link Answer} */
-export function isPassingAnswer(answer: unknown): boolean {
+export function isPassingPropertyResult(answer: unknown): boolean {
   if (typeof answer === "boolean") return answer;
   if (typeof answer === "string") return false;
   throw new TypeError(
-    `the test answered ${describeKind(answer)}: a test answers true, false, or what is wrong`,
+    `the test answered ${valueKindInWords(answer)}: a test answers true, false, or what is wrong`,
   );
 }
 
@@ -118,7 +118,7 @@ export function isWitness<D>({ test }: Sometimes<D>, state: D): boolean {
   const answer: unknown = test(state);
   if (typeof answer !== "boolean")
     throw new TypeError(
-      `the test answered ${describeKind(answer)}: the test of a witness answers true or false`,
+      `the test answered ${valueKindInWords(answer)}: the test of a witness answers true or false`,
     );
   return answer;
 }
@@ -128,7 +128,7 @@ export const STUTTER_EXPLANATION = { events: [] } satisfies Explanation;
 
 /** Asks a specification to explain a step. @throws TypeError if the result is not an {@link Explanation} */
 export function explainAbstractStep<A>(specification: Specification<A>, before: A, after: A): Explanation {
-  if (isSameData(before, after)) return STUTTER_EXPLANATION;
+  if (isSameJsonValue(before, after)) return STUTTER_EXPLANATION;
   const explanation: unknown = specification.explain(before, after);
   if (typeof explanation === "object" && explanation !== null) {
     const { events, why } = explanation as { readonly events?: unknown; readonly why?: unknown };
@@ -163,14 +163,14 @@ export interface Refines<D, A> {
  * Set by code that compares a node's log or a client's answer with a view. Nothing else ties a view to the data of its
  * model, so the search notes whether any of its properties has set it.
  */
-export const viewComparedFlag = { hasHappened: false };
+export const abstractViewComparedFlag = { hasHappened: false };
 
 /**
  * The view of a state as its specification gets it: plain data, in which sets and lists of the state are arrays.
  * @throws TypeError naming the part of the view that is no JSON value
  */
 export function abstractViewAsJson<D, A>(property: Refines<D, A>, state: D): A {
-  return asJson(property.view(state), "the view");
+  return toPlainJsonValue(property.view(state), "the view");
 }
 
 /** Holds if the test passes in some state of every fair run. */
@@ -208,9 +208,9 @@ export type LivenessProperty<D> =
 /** Any property of a model with drafts `D`. The vocabulary of `system` builds them. */
 export type Property<D> =
   | Always<D>
-  | AtEnd<D>
+  | TerminalStateProperty<D>
   | Sometimes<D>
-  | EveryStep<D>
+  | EveryStepProperty<D>
   // biome-ignore lint/suspicious/noExplicitAny: each property has a view of its own, which nobody else looks into
   | Refines<D, any>
   | LivenessProperty<D>;

@@ -7,7 +7,7 @@ import {
   abstractViewAsJson,
   type Explanation,
   explainAbstractStep,
-  isPassingAnswer,
+  isPassingPropertyResult,
   type Refines,
   type SafetyProperty,
   type Specification,
@@ -20,7 +20,7 @@ export function checkInitialAbstractView<A>(specification: Specification<A>, vie
 
 /** The error message in a specification's answer, if any. A specification may answer like the test of a property. */
 function objection(answer: unknown): string | undefined {
-  return answer === undefined || answer === null || isPassingAnswer(answer)
+  return answer === undefined || answer === null || isPassingPropertyResult(answer)
     ? undefined
     : inWords(answer as Answer);
 }
@@ -86,7 +86,7 @@ export function violationReasonAt(
   switch (property.kind) {
     case "always": {
       const answers = Array.from({ length: property.parts }, (_, part) => property.test(after, part));
-      const wrong = answers.find((answer) => !isPassingAnswer(answer));
+      const wrong = answers.find((answer) => !isPassingPropertyResult(answer));
       return wrong === undefined ? undefined : inWords(wrong);
     }
     case "atEnd":
@@ -124,12 +124,12 @@ function stagesOf(instance: Instance): Stages {
 export const DEFAULT_VIOLATION_MESSAGE = "the property does not hold";
 
 function inWords(answer: Answer): string | undefined {
-  if (isPassingAnswer(answer)) return undefined;
+  if (isPassingPropertyResult(answer)) return undefined;
   return typeof answer === "string" && answer !== "" ? answer : DEFAULT_VIOLATION_MESSAGE;
 }
 
 /** The message for a violation in a terminal state. */
 function stuckInWords(answer: Answer): string | undefined {
-  if (isPassingAnswer(answer)) return undefined;
+  if (isPassingPropertyResult(answer)) return undefined;
   return `no action changes this state any more${answer ? `: ${answer}` : ""}`;
 }

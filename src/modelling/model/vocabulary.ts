@@ -8,11 +8,11 @@ import {
   requireNoExtraArguments,
   requireOptions,
 } from "../schema/arguments.ts";
-import { requireArity, requireParameterObjectUse, requirePrinter } from "../schema/drafts/callbacks.ts";
+import { requireArity, requireParameterObjectUse, requirePrintCallback } from "../schema/drafts/callbacks.ts";
 import { areArrayCallbackArguments, showValue } from "../schema/drafts/errors.ts";
 import { asDomain, ComputedDomain, FilteredDomain } from "../schema/received.ts";
 import type { RecordFieldTypes } from "../schema/schema.ts";
-import { RecordPlace } from "../schema/types/record.ts";
+import { MutableRecordType } from "../schema/types/record.ts";
 import { requireStateNotReplaced } from "./audit/reassigned-state.ts";
 import type { ExpandedType } from "./choice.ts";
 import { originalsByWrapper, recordDeclarationSite } from "./declared.ts";
@@ -79,7 +79,7 @@ export const modelBuilderFunctions: Vocabulary<unknown> = Object.freeze<Vocabula
     if (typeof choose !== "function" || typeof print !== "function")
       throw new TypeError("chosen takes a function of the state, and perhaps one that prints a value");
     requireNoExtraArguments("chosen(choose, print)", more, "filter within the first function");
-    requirePrinter(print, "the second function of chosen");
+    requirePrintCallback(print, "the second function of chosen");
     return new ComputedDomain(choose, print);
   },
   refines(specification, view, ...more) {
@@ -131,7 +131,7 @@ export function system<const F extends RecordFieldTypes, A = Parts<State<F>>["ac
   if (typeof made !== "object")
     throw new TypeError("system(state, …) takes a function that returns the actions and properties");
   return recordDeclarationSite({
-    state: new RecordPlace(requireEntriesAsProperties("the fields of the state", fields)),
+    state: new MutableRecordType(requireEntriesAsProperties("the fields of the state", fields)),
     ...requireEntriesAsProperties("the parts of a system", made),
   });
 }

@@ -7,7 +7,7 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { type AnySchemaType, Scalar } from "./drafts/type.ts";
 import { internedTypesIn, typesIn } from "./parts.ts";
-import { RecordPlace } from "./types/record.ts";
+import { MutableRecordType } from "./types/record.ts";
 import { RecordValueType } from "./types/record-values.ts";
 import { SubsetType } from "./types/subset.ts";
 import { RangeType } from "./types/values.ts";
@@ -41,7 +41,7 @@ export function findReorderedTypeKinds(roots: readonly AnySchemaType[]): {
   return {
     subset: types.some((type) => type instanceof SubsetType && type.isReordered),
     record: types.some(
-      (type) => (type instanceof RecordValueType || type instanceof RecordPlace) && type.isReordered,
+      (type) => (type instanceof RecordValueType || type instanceof MutableRecordType) && type.isReordered,
     ),
   };
 }

@@ -3,14 +3,14 @@
 import { multisetDifference, startsWithSuffixOf, stripCommonPrefixAndSuffix } from "../../base/without.ts";
 import { joinFieldPath } from "./drafts/errors.ts";
 import type { AnySchemaType } from "./drafts/type.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
 import { elementPath } from "./types/array-elements.ts";
 import { InternedType } from "./types/interned.ts";
-import { ListPlace } from "./types/list.ts";
-import { RecordPlace } from "./types/record.ts";
+import { MutableListType } from "./types/list.ts";
+import { MutableRecordType } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { OptionType, SequenceType } from "./types/values.ts";
 import { InternedWideType } from "./types/wide.ts";
@@ -22,15 +22,15 @@ import { InternedWideType } from "./types/wide.ts";
 export function stateDiffLines(type: AnySchemaType, before: unknown, after: unknown, path = ""): string[] {
   // The states of a trace share their unchanged parts, so the cost depends only on what a step changed.
   if (before === after) return [];
-  if (type instanceof RecordPlace || type instanceof RecordValueType)
+  if (type instanceof MutableRecordType || type instanceof RecordValueType)
     return diffFields(type.fields, before, after, path);
-  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
-    const element: AnySchemaType = type instanceof NestedArrayPlace ? type.row : type.item;
+  if (type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType) {
+    const element: AnySchemaType = type instanceof MutableNestedArrayType ? type.row : type.item;
     const [was, is] = [before, after] as [unknown[], unknown[]];
     return was.flatMap((value, i) => stateDiffLines(element, value, is[i], elementPath(path, type.index, i)));
   }
-  if (type instanceof SetPlace || type instanceof SubsetType) {
-    const item: AnySchemaType = type instanceof SetPlace ? type.item : type.of;
+  if (type instanceof MutableSetType || type instanceof SubsetType) {
+    const item: AnySchemaType = type instanceof MutableSetType ? type.item : type.of;
     const [was, is] = stripCommonPrefixAndSuffix(before as unknown[], after as unknown[]).map((elements) =>
       elements.map((element) => item.print(element)),
     );
@@ -38,7 +38,7 @@ export function stateDiffLines(type: AnySchemaType, before: unknown, after: unkn
   }
   if (JSON.stringify(before) === JSON.stringify(after)) return [];
   const whole = [`${path}: ${type.print(before)} → ${type.print(after)}`];
-  if (type instanceof ListPlace || type instanceof SequenceType)
+  if (type instanceof MutableListType || type instanceof SequenceType)
     return diffItems(type.item, before as unknown[], after as unknown[], path) ?? whole;
   if (type instanceof OptionType && before !== null && after !== null)
     return stateDiffLines(type.some, before, after, path);

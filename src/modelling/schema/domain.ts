@@ -1,6 +1,6 @@
 /** The interface of a domain: the values that a parameter of an action ranges over. */
 
-import type { CodeUnit } from "./drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition, PackedAddress } from "./drafts/layout.ts";
 import type { AnySchemaType, Scalar } from "./drafts/type.ts";
 
@@ -15,7 +15,7 @@ export interface Domain<V> {
    * `words` is the state drawn from, `address` that of `within`; `draft` is a view of the same state.
    */
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     words: string,
     address: PackedAddress,
     body: (code: string, value: string) => string,

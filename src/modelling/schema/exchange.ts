@@ -1,7 +1,7 @@
 /** The basis of symmetry reduction: computes how swapping two interchangeable ids changes a packed state. */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import type { CodeUnit } from "./drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import type { SchemaLeaf } from "./leaves.ts";
@@ -14,7 +14,7 @@ import {
 import { internedTypesIn } from "./parts.ts";
 import { transposition } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableSetType } from "./types/set.ts";
 import { InternedWideType } from "./types/wide.ts";
 
 /** Up to this many entries, a function of codes is computed beforehand as a table. */
@@ -34,7 +34,7 @@ export interface BitMove {
 export interface IdSwapPlan {
   readonly moves: readonly BitMove[];
   /** Sources of statements that rewrite parts without fixed positions, such as list elements, from `words` to `w`. */
-  readonly rewrites: readonly ((unit: CodeUnit, words: string) => string)[];
+  readonly rewrites: readonly ((unit: GeneratedCodeUnit, words: string) => string)[];
 }
 
 /** A function from the codes of a type to whole numbers. */
@@ -60,8 +60,8 @@ export function planIdSwap(ids: IdPermutationEffect, a: number, b: number): IdSw
       const [old, fresh] = [from as BitPosition, to as BitPosition];
       if (typeof map === "function") rewrites.push(rewriteOf(type, old, fresh, map));
       else if (type.bits > 0) moves.push({ from: old, to: fresh, bits: type.bits, table: map });
-    } else if (!(type instanceof SetPlace) || type.sparse !== undefined) {
-      const codes = type instanceof SetPlace ? type.sparse! : type;
+    } else if (!(type instanceof MutableSetType) || type.sparse !== undefined) {
+      const codes = type instanceof MutableSetType ? type.sparse! : type;
       rewrites.push((unit, words) =>
         codes.replaceSource(words, from, to, (code) => (map ? applyCodeMapSource(unit, map, code) : code)),
       );
@@ -140,7 +140,7 @@ export function tabulateCodeMap(type: Scalar<unknown>, compute: (code: number) =
 }
 
 /** Source of an expression that applies a map to `code`, itself a source. */
-export function applyCodeMapSource(unit: CodeUnit, map: ValueCodeMap, code: string): string {
+export function applyCodeMapSource(unit: GeneratedCodeUnit, map: ValueCodeMap, code: string): string {
   const name = unit.bind(map, "map");
   return typeof map === "function" ? `${name}(${code})` : `${name}[${code}]`;
 }

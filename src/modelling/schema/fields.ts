@@ -3,11 +3,11 @@
 import { joinFieldPath } from "./drafts/errors.ts";
 import type { AnySchemaType } from "./drafts/type.ts";
 import { hasSameJsonText } from "./plain/same.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
 import { elementPath } from "./types/array-elements.ts";
-import { RecordPlace } from "./types/record.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableRecordType } from "./types/record.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType } from "./types/set.ts";
 
 /** A part printed as one text, or a set or network with one text for each element. */
 export type PrintedField =
@@ -16,18 +16,18 @@ export type PrintedField =
 
 /** The parts of a value in declaration order, with the same paths as in `stateDiffLines`. */
 export function printedFields(type: AnySchemaType, value: unknown, path = ""): PrintedField[] {
-  if (type instanceof RecordPlace) {
+  if (type instanceof MutableRecordType) {
     return type.fields.flatMap(([name, field]) =>
       printedFields(field, (value as { [field: string]: unknown })[name], joinFieldPath(path, name)),
     );
   }
-  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
-    const element = type instanceof NestedArrayPlace ? type.row : type.item;
+  if (type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType) {
+    const element = type instanceof MutableNestedArrayType ? type.row : type.item;
     return (value as unknown[]).flatMap((part, i) =>
       printedFields(element, part, elementPath(path, type.index, i)),
     );
   }
-  if (type instanceof SetPlace) {
+  if (type instanceof MutableSetType) {
     return [{ path, elements: printedElements(type.item, value as unknown[]) }];
   }
   return [{ path, text: type.print(value) }];
@@ -55,7 +55,7 @@ export function printedElements(item: AnySchemaType, elements: readonly unknown[
 }
 
 /** `path: value` */
-export function fieldLine(field: PrintedField): string {
+export function formatPrintedField(field: PrintedField): string {
   return `${field.path}: ${"text" in field ? field.text : `{${field.elements.join(", ")}}`}`;
 }
 
@@ -67,14 +67,14 @@ export function changedFields(
   path = "",
 ): PrintedField[] {
   if (before === after) return [];
-  if (type instanceof RecordPlace) {
+  if (type instanceof MutableRecordType) {
     return type.fields.flatMap(([name, field]) => {
       const [was, is] = [before, after].map((value) => (value as { [field: string]: unknown })[name]);
       return changedFields(field, was, is, joinFieldPath(path, name));
     });
   }
-  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
-    const element = type instanceof NestedArrayPlace ? type.row : type.item;
+  if (type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType) {
+    const element = type instanceof MutableNestedArrayType ? type.row : type.item;
     return (after as unknown[]).flatMap((part, i) =>
       changedFields(element, (before as unknown[])[i], part, elementPath(path, type.index, i)),
     );

@@ -1,12 +1,12 @@
 /** The parameter domain for receiving from FIFO channels: the first message of each channel. */
 
 import type { Domain } from "./domain.ts";
-import type { CodeUnit } from "./drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "./drafts/code-unit.ts";
 import type { PackedAddress } from "./drafts/layout.ts";
 import type { Scalar } from "./drafts/type.ts";
-import type { Fifo, ListPlace } from "./types/list.ts";
+import type { Fifo, MutableListType } from "./types/list.ts";
 import { RecordValueType } from "./types/record-values.ts";
-import type { NestedArrayPlace } from "./types/rows.ts";
+import type { MutableNestedArrayType } from "./types/rows.ts";
 import { NodeType, type RangeType } from "./types/values.ts";
 
 /** The first message of a channel, with the channel's ends. */
@@ -19,9 +19,9 @@ export interface Head<V> {
 /** The first message of each channel that is not empty. */
 export class ChannelHeadsDomain<V> implements Domain<Head<V>> {
   readonly numbering = undefined;
-  readonly within: NestedArrayPlace<readonly (readonly V[])[], readonly Fifo<V>[]>;
+  readonly within: MutableNestedArrayType<readonly (readonly V[])[], readonly Fifo<V>[]>;
 
-  constructor(channels: NestedArrayPlace<readonly (readonly V[])[], readonly Fifo<V>[]>) {
+  constructor(channels: MutableNestedArrayType<readonly (readonly V[])[], readonly Fifo<V>[]>) {
     this.within = channels;
   }
 
@@ -31,7 +31,7 @@ export class ChannelHeadsDomain<V> implements Domain<Head<V>> {
   }
 
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     words: string,
     address: PackedAddress,
     body: (code: string, value: string) => string,
@@ -73,8 +73,8 @@ export class ChannelHeadsDomain<V> implements Domain<Head<V>> {
     return receiver instanceof NodeType ? [receiver.print(to)] : [];
   }
 
-  get #parts(): { from: RangeType; to: RangeType; fifo: ListPlace<V, Fifo<V>> } {
-    const row = this.within.row as unknown as NestedArrayPlace<readonly V[], Fifo<V>>;
-    return { from: this.within.index, to: row.index, fifo: row.row as ListPlace<V, Fifo<V>> };
+  get #parts(): { from: RangeType; to: RangeType; fifo: MutableListType<V, Fifo<V>> } {
+    const row = this.within.row as unknown as MutableNestedArrayType<readonly V[], Fifo<V>>;
+    return { from: this.within.index, to: row.index, fifo: row.row as MutableListType<V, Fifo<V>> };
   }
 }

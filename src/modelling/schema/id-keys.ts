@@ -9,7 +9,7 @@
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { hashText } from "../../base/hash-text.ts";
 import { statePartBitMask } from "./drafts/bits.ts";
-import type { CodeUnit } from "./drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import {
@@ -24,7 +24,7 @@ import type { IdPermutationEffect, ValueIdRenamer } from "./moved-ids.ts";
 import { internedTypesIn } from "./parts.ts";
 import { transposition } from "./renaming.ts";
 import { InternedType } from "./types/interned.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableSetType } from "./types/set.ts";
 import { InternedWideType } from "./types/wide.ts";
 
 /** A part of an id's key: some bits of the state, mapped through the table if there is one. */
@@ -40,7 +40,7 @@ export interface IdSortKeyBits {
 export interface IdSortKeyDigest {
   readonly width: 31;
   /** Source of statements that add it to `sum`. */
-  source(unit: CodeUnit): string;
+  source(unit: GeneratedCodeUnit): string;
 }
 
 /** A field by which ids refer to each other: `relation[i][j]` is what it says of id `j` in the row of id `i`. */
@@ -138,7 +138,7 @@ class KeyBuilder {
     }
     if (!canTabulateCodes(values.type)) {
       const isOpaque = internedTypesIn(values.type).some((inner) => inner.ids !== undefined);
-      const isDense = type instanceof SetPlace && type.sparse === undefined;
+      const isDense = type instanceof MutableSetType && type.sparse === undefined;
       if (!isOpaque && !isDense) this.#push((id) => digestOf(leafOf(id), this.#roleHashes(values, id)));
       return false;
     }
@@ -149,7 +149,7 @@ class KeyBuilder {
         image.every((target, code) => target === code || orbits[a]![code] !== orbits[a + 1]![code]),
       );
     }
-    if (!(type instanceof SetPlace) || type.bitOf(address, 0) === undefined) {
+    if (!(type instanceof MutableSetType) || type.bitOf(address, 0) === undefined) {
       this.#push((id) =>
         digestOf(
           leafOf(id),
@@ -174,7 +174,7 @@ class KeyBuilder {
     const { orbits } = this.#rolesIn(values);
     if (type instanceof Scalar) {
       this.#relate((i, j) => pieceWithTable(own(i), orbits[j]!));
-    } else if (type instanceof SetPlace && type.sparse === undefined) {
+    } else if (type instanceof MutableSetType && type.sparse === undefined) {
       const codes = orbits.map(ownCodes);
       for (const k of codes[0]!.keys())
         this.#relate((i, j) => plain(type.bitOf(own(i).address, codes[j]![k]!)!, 1));
@@ -265,10 +265,10 @@ function pieceWithTable({ type, address }: SchemaLeaf, table: Int32Array): IdSor
 
 /** A hash of a leaf's value or elements. */
 function digestOf({ type, address }: SchemaLeaf, hashes: ValueCodeMap): IdSortKeyDigest {
-  const source = (unit: CodeUnit): string => {
+  const source = (unit: GeneratedCodeUnit): string => {
     const hash = (code: string): string => applyCodeMapSource(unit, hashes, code);
     if (!(type instanceof Scalar))
-      return (type instanceof SetPlace ? type.sparse! : type).sumSource("w", address, hash);
+      return (type instanceof MutableSetType ? type.sparse! : type).sumSource("w", address, hash);
     const { word, shift } = address as BitPosition;
     return `sum = ${hash(`((w[${word}] >>> ${shift}) & ${2 ** type.bits - 1})`)};`;
   };

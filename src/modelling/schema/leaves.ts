@@ -3,17 +3,20 @@
 import { joinFieldPath } from "./drafts/errors.ts";
 import type { PackedAddress } from "./drafts/layout.ts";
 import { type AnySchemaType, Scalar } from "./drafts/type.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
 import { elementPath } from "./types/array-elements.ts";
-import type { ListPlace } from "./types/list.ts";
-import { fieldAddress, RecordPlace } from "./types/record.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import type { SetPlace } from "./types/set.ts";
+import type { MutableListType } from "./types/list.ts";
+import { fieldAddress, MutableRecordType } from "./types/record.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import type { MutableSetType } from "./types/set.ts";
 import type { Elements } from "./types/set-drafts.ts";
 import type { RangeType } from "./types/values.ts";
 
 export interface SchemaLeaf {
-  readonly type: Scalar<unknown> | SetPlace<unknown, Elements<unknown>> | ListPlace<unknown, unknown>;
+  readonly type:
+    | Scalar<unknown>
+    | MutableSetType<unknown, Elements<unknown>>
+    | MutableListType<unknown, unknown>;
   readonly address: PackedAddress;
   /** `nodes[n1].accepted.ballot` */
   readonly path: string;
@@ -46,7 +49,7 @@ function leavesAt(type: AnySchemaType, address: PackedAddress, way: Way): Schema
     indices: [...indices, { type, code }],
     keys: [...keys, type.decode(code)],
   });
-  if (type instanceof RecordPlace)
+  if (type instanceof MutableRecordType)
     return type.fields.flatMap(([name, field], i) =>
       leavesAt(field, fieldAddress(address, name), {
         ...(type.nodes ? element(type.nodes, i) : { pattern: joinFieldPath(pattern, name), indices }),
@@ -54,11 +57,11 @@ function leavesAt(type: AnySchemaType, address: PackedAddress, way: Way): Schema
         keys: [...keys, name],
       }),
     );
-  if (type instanceof NestedArrayPlace)
+  if (type instanceof MutableNestedArrayType)
     return (address as readonly PackedAddress[]).flatMap((row, i) =>
       leavesAt(type.row as AnySchemaType, row, element(type.index, i)),
     );
-  if (type instanceof ScalarArrayPlace)
+  if (type instanceof MutableScalarArrayType)
     return type.index
       .values()
       .flatMap((_, i) => leavesAt(type.item, type.positionOf(address, i), element(type.index, i)));

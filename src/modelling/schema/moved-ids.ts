@@ -8,7 +8,7 @@ import type { Scalar } from "./drafts/type.ts";
 import { leafValueType, type SchemaLeaf } from "./leaves.ts";
 import { containsSymmetrySort, renameIds, type SymmetrySort, symmetrySortOf } from "./renaming.ts";
 import { RecordValueType } from "./types/record-values.ts";
-import { unwrapWide } from "./types/wide.ts";
+import { unwrapInternedWideType } from "./types/wide.ts";
 
 /** A permutation: the id with code `c` becomes the id with code `image[c]`. */
 export type Permutation = readonly number[];
@@ -20,10 +20,10 @@ export interface ValueIdRenamer {
 }
 
 /** The sites of a sort, in declaration order: `nodes[*].promised`, `sent.promise.from`, `leader (value)`. */
-export function idSitesOfSort(leaves: readonly SchemaLeaf[], sort: SymmetrySort): string[] {
+export function idFieldPathsOfSort(leaves: readonly SchemaLeaf[], sort: SymmetrySort): string[] {
   const sites = leaves.flatMap((leaf) => [
     ...leaf.indices.flatMap(({ type }, i) =>
-      symmetrySortOf(type)?.name === sort.name ? idSiteOfIndex(leaf, i) : [],
+      symmetrySortOf(type)?.name === sort.name ? idFieldPathOfIndex(leaf, i) : [],
     ),
     ...valueSites(leaf, sort).map(({ site }) => site),
   ]);
@@ -31,23 +31,23 @@ export function idSitesOfSort(leaves: readonly SchemaLeaf[], sort: SymmetrySort)
 }
 
 /** The pattern up to the field that follows an index, since a nested record belongs to one role. */
-export function idSiteOfIndex({ pattern }: SchemaLeaf, index: number): string {
+export function idFieldPathOfIndex({ pattern }: SchemaLeaf, index: number): string {
   const parts = pattern.split("[*]");
   const [field] = /^(\.\w+)?/.exec(parts[index + 1]!)!;
   return `${parts.slice(0, index + 1).join("[*]")}[*]${field}`;
 }
 
 /** The site of the ids in a leaf that holds no record. */
-export const idSiteOfValue = ({ pattern }: SchemaLeaf): string => `${pattern} (value)`;
+export const idFieldPathOfValue = ({ pattern }: SchemaLeaf): string => `${pattern} (value)`;
 
 /** A record has one site for each of its fields that holds ids. */
 function valueSites(
   leaf: SchemaLeaf,
   sort: SymmetrySort,
 ): { readonly site: string; readonly field?: string }[] {
-  const type = unwrapWide(leafValueType(leaf));
+  const type = unwrapInternedWideType(leafValueType(leaf));
   if (!(type instanceof RecordValueType))
-    return containsSymmetrySort(type, sort) ? [{ site: idSiteOfValue(leaf) }] : [];
+    return containsSymmetrySort(type, sort) ? [{ site: idFieldPathOfValue(leaf) }] : [];
   return type.fields.flatMap(([field, inner]) =>
     containsSymmetrySort(inner, sort) ? [{ site: `${leaf.pattern}.${field}`, field }] : [],
   );
@@ -72,7 +72,7 @@ export class IdPermutationEffect {
   /** The positions of the leaf's indices that move. */
   indicesOf(leaf: SchemaLeaf): number[] {
     return leaf.indices.flatMap(({ type }, i) =>
-      symmetrySortOf(type)?.name === this.sort.name && this.#moves(idSiteOfIndex(leaf, i)) ? i : [],
+      symmetrySortOf(type)?.name === this.sort.name && this.#moves(idFieldPathOfIndex(leaf, i)) ? i : [],
     );
   }
 

@@ -1,12 +1,12 @@
 /** Walks the tree of a type. */
 
 import { type AnySchemaType, Scalar } from "./drafts/type.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
-import { ListPlace } from "./types/list.ts";
-import { RecordPlace } from "./types/record.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableListType } from "./types/list.ts";
+import { MutableRecordType } from "./types/record.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType } from "./types/set.ts";
 import { InternedWideType } from "./types/wide.ts";
 
 /** A type and the types of all its parts, each once. */
@@ -28,11 +28,11 @@ export function internedTypesIn(type: AnySchemaType): InternedType<unknown>[] {
 
 /** The direct children of a type. */
 export function childTypesOf(type: AnySchemaType): readonly AnySchemaType[] {
-  if (type instanceof RecordPlace)
+  if (type instanceof MutableRecordType)
     return [...(type.nodes ? [type.nodes] : []), ...type.fields.map(([, field]) => field)];
-  if (type instanceof ScalarArrayPlace) return [type.index, type.item];
-  if (type instanceof NestedArrayPlace) return [type.index, type.row];
-  if (type instanceof SetPlace || type instanceof ListPlace) return [type.item];
+  if (type instanceof MutableScalarArrayType) return [type.index, type.item];
+  if (type instanceof MutableNestedArrayType) return [type.index, type.row];
+  if (type instanceof MutableSetType || type instanceof MutableListType) return [type.item];
   if (type instanceof InternedWideType) return [type.of];
   if (type instanceof InternedType) return type.ids ? [type.ids.of] : type.inner;
   return type instanceof Scalar ? type.inner : [];

@@ -2,8 +2,8 @@
 
 import { requireNoExtraArguments } from "./arguments.ts";
 import type { CodeTransform, Domain, DomainNumbering } from "./domain.ts";
-import type { CodeUnit } from "./drafts/code-unit.ts";
-import { describeKind } from "./drafts/errors.ts";
+import type { GeneratedCodeUnit } from "./drafts/code-unit.ts";
+import { valueKindInWords } from "./drafts/errors.ts";
 import type { BitPosition, PackedAddress } from "./drafts/layout.ts";
 import { type AnySchemaType, MAX_SCALAR_DOMAIN_SIZE, type Scalar } from "./drafts/type.ts";
 import { ChannelHeadsDomain, type Head } from "./heads.ts";
@@ -15,9 +15,9 @@ import type {
   MessageSetsType,
   MessageTypes,
 } from "./schema.ts";
-import { RecordPlace } from "./types/record.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableRecordType } from "./types/record.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType } from "./types/set.ts";
 import type { Elements } from "./types/set-drafts.ts";
 import { asScalar, NodeType } from "./types/values.ts";
 
@@ -32,7 +32,7 @@ class Values<V> implements Domain<V> {
   }
 
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     _words: string,
     _address: PackedAddress,
     body: (code: string, value: string) => string,
@@ -63,9 +63,9 @@ class Values<V> implements Domain<V> {
 
 /** The elements of a set or bag in the state. */
 class ElementsOf<V> implements Domain<V> {
-  readonly within: SetPlace<V, Elements<V>>;
+  readonly within: MutableSetType<V, Elements<V>>;
 
-  constructor(set: SetPlace<V, Elements<V>>) {
+  constructor(set: MutableSetType<V, Elements<V>>) {
     this.within = set;
   }
 
@@ -74,7 +74,7 @@ class ElementsOf<V> implements Domain<V> {
   }
 
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     words: string,
     address: PackedAddress,
     body: (code: string, value: string) => string,
@@ -121,7 +121,7 @@ export class FilteredDomain<D, V> implements Domain<V> {
       const passes: unknown = test(state, value);
       if (typeof passes !== "boolean")
         throw new TypeError(
-          `the test of \`where\` answered ${describeKind(passes)}: it answers true or false`,
+          `the test of \`where\` answered ${valueKindInWords(passes)}: it answers true or false`,
         );
       return passes;
     };
@@ -136,7 +136,7 @@ export class FilteredDomain<D, V> implements Domain<V> {
   }
 
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     words: string,
     address: PackedAddress,
     body: (code: string, value: string) => string,
@@ -199,7 +199,7 @@ export class ComputedDomain<D, V> implements Domain<V> {
   }
 
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     words: string,
     _address: PackedAddress,
     body: (code: string, value: string) => string,
@@ -227,7 +227,7 @@ export class ComputedDomain<D, V> implements Domain<V> {
 }
 
 /** Adapts a domain that sees only the part of the state at `path`. */
-export class NestedDomain<V> implements Domain<V> {
+export class SubstateDomain<V> implements Domain<V> {
   readonly #domain: Domain<V>;
   readonly #path: readonly string[];
 
@@ -245,7 +245,7 @@ export class NestedDomain<V> implements Domain<V> {
   }
 
   loopSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     words: string,
     address: PackedAddress,
     body: (code: string, value: string) => string,
@@ -303,27 +303,27 @@ export function received(network: unknown, type?: string, ...more: []): Domain<u
     more,
     "write an action for each type, and filter by where(…)",
   );
-  if (network instanceof NestedArrayPlace) {
+  if (network instanceof MutableNestedArrayType) {
     if (type !== undefined) throw new TypeError("channels are received from whole: write received(links)");
     return new ChannelHeadsDomain(network as never) as unknown as Domain<unknown>;
   }
-  if (!(network instanceof RecordPlace))
+  if (!(network instanceof MutableRecordType))
     throw new TypeError("received takes the network itself, which is a field of the state");
   if (type === undefined)
     throw new TypeError(`received takes the type of the messages too: one of ${network.names.join(", ")}`);
   const place = network.fields.find(([name]) => name === type)?.[1];
-  if (!(place instanceof SetPlace)) throw new RangeError(`the network has no messages of type ${type}`);
+  if (!(place instanceof MutableSetType)) throw new RangeError(`the network has no messages of type ${type}`);
   return new ElementsOf(place) as Domain<unknown>;
 }
 
 /** The elements of a set in the state. */
-export function elementOf<V, D extends Elements<V>>(set: SetPlace<V, D>, ...more: []): Domain<V> {
-  if (!(set instanceof SetPlace))
+export function elementOf<V, D extends Elements<V>>(set: MutableSetType<V, D>, ...more: []): Domain<V> {
+  if (!(set instanceof MutableSetType))
     throw new TypeError(
       "elementOf takes a set that is a field of the state: for other values, write chosen((s) => …)",
     );
   requireNoExtraArguments("elementOf(set)", more, "filter by where(…)");
-  return new ElementsOf(set as unknown as SetPlace<V, Elements<V>>);
+  return new ElementsOf(set as unknown as MutableSetType<V, Elements<V>>);
 }
 
 /**

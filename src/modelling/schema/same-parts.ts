@@ -6,7 +6,11 @@ import { isHashConsed } from "./plain/hash-consing.ts";
 export type RunUnwatched = <T>(code: () => T) => T;
 
 /** `value`, with each part of a state in it replaced by the part of `draft` that has the same path. */
-export function rebindParts<V>(draft: unknown, value: V, unwatched: RunUnwatched = (code) => code()): V {
+export function rebindStatePartsToDraft<V>(
+  draft: unknown,
+  value: V,
+  unwatched: RunUnwatched = (code) => code(),
+): V {
   const find = (path: string): unknown =>
     unwatched(() => keysTo(draft, path))?.reduce((part, key) => Reflect.get(part as object, key), draft);
   return rebound(find, value, 0, undefined);

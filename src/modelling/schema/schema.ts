@@ -16,7 +16,7 @@ import {
   requireNoInitialArgument,
   requireOptions,
 } from "./arguments.ts";
-import { requireArity, requirePrinter } from "./drafts/callbacks.ts";
+import { requireArity, requirePrintCallback } from "./drafts/callbacks.ts";
 import { areArrayCallbackArguments, showValue } from "./drafts/errors.ts";
 import {
   type AnySchemaType,
@@ -25,14 +25,14 @@ import {
   Scalar,
   type ValueOf,
 } from "./drafts/type.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
 import { floorCapacity } from "./types/capacity.ts";
 import { type EmbeddedNodeIds, InternedJsonType, type InternedType } from "./types/interned.ts";
-import { type Fifo, type ListDraft, ListPlace } from "./types/list.ts";
-import { RecordPlace } from "./types/record.ts";
+import { type Fifo, type ListDraft, MutableListType } from "./types/list.ts";
+import { MutableRecordType } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { type SetOptions, SetPlace } from "./types/set.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType, type SetTypeOptions } from "./types/set.ts";
 import type { MessageBag, SentMessageSet, SetDraft } from "./types/set-drafts.ts";
 import { SubsetType } from "./types/subset.ts";
 import {
@@ -45,14 +45,19 @@ import {
   RangeType,
   requireType,
   SequenceType,
-  Volatile,
+  VolatileFieldMarker,
 } from "./types/values.ts";
 
-export type RecordFieldTypes = { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> };
-type Unmarked<T> = T extends Volatile<infer U> ? U : T;
+export type RecordFieldTypes = {
+  readonly [name: string]: AnySchemaType | VolatileFieldMarker<AnySchemaType>;
+};
+type Unmarked<T> = T extends VolatileFieldMarker<infer U> ? U : T;
 export type RecordValue<F> = { readonly [K in keyof F]: ValueOf<Unmarked<F[K]>> };
 /** Fields that can be assigned: values, and records and arrays of places, which are copied part by part. */
-type Assignable = Scalar<unknown> | RecordPlace<object, unknown> | NestedArrayPlace<unknown, unknown>;
+type Assignable =
+  | Scalar<unknown>
+  | MutableRecordType<object, unknown>
+  | MutableNestedArrayType<unknown, unknown>;
 export type RecordDraft<F> = {
   -readonly [K in keyof F as Unmarked<F[K]> extends Assignable ? K : never]: DraftOf<Unmarked<F[K]>>;
 } & {
@@ -137,10 +142,10 @@ export const majority = (nodes: NodeType, ...more: []): SubsetType<number> => {
 export const record = <F extends RecordFieldTypes>(
   fields: F,
   ...more: []
-): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
+): MutableRecordType<RecordValue<F>, RecordDraft<F>> =>
   requireNoInitialArgument(
     "record(fields)",
-    new RecordPlace(requireEntriesAsProperties("the fields of a record", fields)),
+    new MutableRecordType(requireEntriesAsProperties("the fields of a record", fields)),
     more,
   );
 
@@ -151,17 +156,18 @@ export const record = <F extends RecordFieldTypes>(
 export const recordKeyedByNode = <F extends RecordFieldTypes>(
   fields: F,
   nodes?: NodeType,
-): RecordPlace<RecordValue<F>, RecordDraft<F>> => new RecordPlace(fields, { isByNode: true, nodes });
+): MutableRecordType<RecordValue<F>, RecordDraft<F>> =>
+  new MutableRecordType(fields, { isByNode: true, nodes });
 
 /** The states of shared objects, each in a field named after its object. Traces show them beside the nodes. */
 export const recordKeyedBySharedObject = <F extends RecordFieldTypes>(
   fields: F,
-): RecordPlace<RecordValue<F>, RecordDraft<F>> =>
-  new RecordPlace(fields, { isByNode: true, areObjects: true });
+): MutableRecordType<RecordValue<F>, RecordDraft<F>> =>
+  new MutableRecordType(fields, { isByNode: true, areObjects: true });
 
 /** Marks a field of a record as lost when `forget` is called on the record; unmarked fields are durable. */
-export const volatile = <T extends AnySchemaType>(type: T, ...more: []): Volatile<T> => {
-  const marked = new Volatile(type);
+export const volatile = <T extends AnySchemaType>(type: T, ...more: []): VolatileFieldMarker<T> => {
+  const marked = new VolatileFieldMarker(type);
   requireNoInitialArgument("volatile(type)", type, more);
   return marked;
 };
@@ -182,7 +188,7 @@ export const interned = <V>(
     print = showValue,
     ids,
   } = requireOptions("interned", options, ["capacity", "print", "ids"]);
-  requirePrinter(print, "the print of interned", "print");
+  requirePrintCallback(print, "the print of interned", "print");
   if (ids) requireIds(ids);
   return new InternedJsonType(first, floorCapacity("the capacity of interned", capacity), print, ids);
 };
@@ -196,7 +202,9 @@ function requireIds<V>(ids: EmbeddedNodeIds<V>): void {
 }
 
 type ArrayOf<T extends AnySchemaType> =
-  T extends Scalar<unknown> ? ScalarArrayPlace<ValueOf<T>> : NestedArrayPlace<ValueOf<T>, DraftOf<T>>;
+  T extends Scalar<unknown>
+    ? MutableScalarArrayType<ValueOf<T>>
+    : MutableNestedArrayType<ValueOf<T>, DraftOf<T>>;
 
 /**
  * One element for each index: nodes, a range, or 0 … n−1. Elements that are records, sets, … are used as
@@ -212,20 +220,20 @@ export function array<T extends AnySchemaType>(
   const indices = asIndex(index);
   const place =
     element instanceof Scalar
-      ? new ScalarArrayPlace(indices, element)
-      : new NestedArrayPlace(indices, element as MutablePartType<unknown, unknown>);
+      ? new MutableScalarArrayType(indices, element)
+      : new MutableNestedArrayType(indices, element as MutablePartType<unknown, unknown>);
   return requireNoInitialArgument("array(index, type)", place, more) as unknown as ArrayOf<T>;
 }
 
 /** A set of values, initially empty. Give `capacity` where the domain has more than about a thousand values. */
 export const set = <T extends AnySchemaType>(
   item: T,
-  options: SetOptions = {},
+  options: SetTypeOptions = {},
   ...more: []
-): SetPlace<ValueOf<T>, SetDraft<ValueOf<T>>> =>
+): MutableSetType<ValueOf<T>, SetDraft<ValueOf<T>>> =>
   requireNoInitialArgument(
     "set(type, options)",
-    new SetPlace(asScalar(item), requireOptions("set", options, ["capacity"])),
+    new MutableSetType(asScalar(item), requireOptions("set", options, ["capacity"])),
     more,
   );
 
@@ -234,16 +242,16 @@ export const list = <T extends AnySchemaType>(
   item: T,
   max: number,
   ...more: []
-): ListPlace<ValueOf<T>, ListDraft<ValueOf<T>>> =>
+): MutableListType<ValueOf<T>, ListDraft<ValueOf<T>>> =>
   requireNoInitialArgument(
     "list(type, max)",
-    new ListPlace(asScalar(item), floorCapacity("the max of a list", max)),
+    new MutableListType(asScalar(item), floorCapacity("the max of a list", max)),
     more,
   );
 
 const NO_OPTIONS = "a network has no options; choose among messages, bags and channels, or write a fault";
 
-export type MessageSetsType<M extends MessageTypes> = RecordPlace<
+export type MessageSetsType<M extends MessageTypes> = MutableRecordType<
   { readonly [K in keyof M]: readonly Message<M, K>[] },
   { readonly [K in keyof M]: SentMessageSet<Message<M, K>> }
 > & { readonly messages?: M };
@@ -269,13 +277,13 @@ export function messages<const M extends MessageTypes>(
   const sets = Object.entries(requireEntriesAsProperties("the types of messages", types)).map(
     ([type, fields]) => {
       const most = capacity[type];
-      return [type, new SetPlace(message(type, fields), most === undefined ? {} : { capacity: most })];
+      return [type, new MutableSetType(message(type, fields), most === undefined ? {} : { capacity: most })];
     },
   );
-  return new RecordPlace(Object.fromEntries(sets)) as MessageSetsType<M>;
+  return new MutableRecordType(Object.fromEntries(sets)) as MessageSetsType<M>;
 }
 
-export type MessageBagsType<M extends MessageTypes> = RecordPlace<
+export type MessageBagsType<M extends MessageTypes> = MutableRecordType<
   { readonly [K in keyof M]: readonly Message<M, K>[] },
   { readonly [K in keyof M]: MessageBag<Message<M, K>> }
 > & { readonly messages?: M };
@@ -289,13 +297,13 @@ export function bags<const M extends MessageTypes>(
   requireNoExtraArguments("bags(types, capacity)", more, NO_OPTIONS);
   const sets = Object.entries(requireEntriesAsProperties("the types of messages", types)).map(
     ([type, fields]) => {
-      return [type, new SetPlace(message(type, fields), { capacity, isBag: true })];
+      return [type, new MutableSetType(message(type, fields), { capacity, isBag: true })];
     },
   );
-  return new RecordPlace(Object.fromEntries(sets)) as MessageBagsType<M>;
+  return new MutableRecordType(Object.fromEntries(sets)) as MessageBagsType<M>;
 }
 
-export type FifoChannelsType<M extends MessageTypes> = NestedArrayPlace<
+export type FifoChannelsType<M extends MessageTypes> = MutableNestedArrayType<
   readonly (readonly AnyMessage<M>[])[],
   readonly Fifo<AnyMessage<M>>[]
 > & { readonly messages?: M };
@@ -314,13 +322,13 @@ export function channels<const M extends MessageTypes>(
       message(type, fields),
     ),
   );
-  const fifo = new ListPlace<unknown, unknown>(
+  const fifo = new MutableListType<unknown, unknown>(
     variants,
     floorCapacity("the capacity of a channel", capacity),
   );
-  return new NestedArrayPlace(
+  return new MutableNestedArrayType(
     asIndex(from),
-    new NestedArrayPlace(asIndex(to), fifo),
+    new MutableNestedArrayType(asIndex(to), fifo),
   ) as unknown as FifoChannelsType<M>;
 }
 

@@ -1,12 +1,12 @@
 /** Describes a type as plain data, so that its values can be read without the model. */
 
 import type { AnySchemaType } from "./drafts/type.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
-import { ListPlace } from "./types/list.ts";
-import { RecordPlace } from "./types/record.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
+import { MutableListType } from "./types/list.ts";
+import { MutableRecordType } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType } from "./types/set.ts";
 import { SubsetType } from "./types/subset.ts";
 import { EnumerationType, FlagType, NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 
@@ -35,13 +35,14 @@ export function stateShapeOf(type: AnySchemaType): StateShape {
   if (type instanceof EnumerationType) return { kind: "name" };
   if (type instanceof FlagType) return { kind: "flag" };
   if (type instanceof OptionType) return { kind: "option", of: stateShapeOf(type.some) };
-  if (type instanceof SequenceType || type instanceof ListPlace)
+  if (type instanceof SequenceType || type instanceof MutableListType)
     return { kind: "sequence", of: stateShapeOf(type.item) };
   if (type instanceof SubsetType) return { kind: "set", of: stateShapeOf(type.of) };
-  if (type instanceof SetPlace) return { kind: type.isBag ? "bag" : "set", of: stateShapeOf(type.item) };
-  if (type instanceof ScalarArrayPlace) return arrayOf(type.index, type.item);
-  if (type instanceof NestedArrayPlace) return arrayOf(type.index, type.row);
-  if (type instanceof RecordPlace) return recordOf(null, type.fields);
+  if (type instanceof MutableSetType)
+    return { kind: type.isBag ? "bag" : "set", of: stateShapeOf(type.item) };
+  if (type instanceof MutableScalarArrayType) return arrayOf(type.index, type.item);
+  if (type instanceof MutableNestedArrayType) return arrayOf(type.index, type.row);
+  if (type instanceof MutableRecordType) return recordOf(null, type.fields);
   if (type instanceof RecordValueType) return recordOf(type.tag ?? null, type.fields);
   if (type instanceof VariantType) {
     return { kind: "variant", of: [...type.variants.values()].map(({ record }) => stateShapeOf(record)) };

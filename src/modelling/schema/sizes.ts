@@ -3,13 +3,13 @@
 import { joinFieldPath } from "./drafts/errors.ts";
 import type { PackedAddress } from "./drafts/layout.ts";
 import type { AnySchemaType } from "./drafts/type.ts";
-import { ScalarArrayPlace } from "./types/array.ts";
+import { MutableScalarArrayType } from "./types/array.ts";
 import { InternedType } from "./types/interned.ts";
-import { ListPlace } from "./types/list.ts";
-import { fieldAddress, RecordPlace } from "./types/record.ts";
+import { MutableListType } from "./types/list.ts";
+import { fieldAddress, MutableRecordType } from "./types/record.ts";
 import { RecordValueType, VariantType } from "./types/record-values.ts";
-import { NestedArrayPlace } from "./types/rows.ts";
-import { SetPlace } from "./types/set.ts";
+import { MutableNestedArrayType } from "./types/rows.ts";
+import { MutableSetType } from "./types/set.ts";
 import { NodeType, OptionType, RangeType, SequenceType } from "./types/values.ts";
 import { InternedWideType } from "./types/wide.ts";
 
@@ -27,23 +27,27 @@ export interface SizeMeasuredField {
 /** Receives each size with its measure. A given measure is always the same object. */
 type Note = (measure: SizeMeasuredField, size: number) => void;
 /** Reports the sizes of the packed value at an address. */
-export type SizeGauge = (words: Int32Array, address: PackedAddress, note: Note) => void;
+export type PackedSizeMeasurer = (words: Int32Array, address: PackedAddress, note: Note) => void;
 type ValueGauge = (value: unknown, note: Note) => void;
 
 /**
  * Creates a gauge for the parts of a type that can exceed their least size by `room` or more; `undefined` if none can.
  * A set is measured only if its elements are, because other sets are full once they hold their few possible elements.
  */
-export function sizeGaugeOf(type: AnySchemaType, room: number, field = ""): SizeGauge | undefined {
-  if (type instanceof RecordPlace) {
-    const gauges = type.fields.flatMap(([name, of]): SizeGauge[] => {
-      const gauge = sizeGaugeOf(of, room, joinFieldPath(field, name));
+export function packedSizeMeasurerOf(
+  type: AnySchemaType,
+  room: number,
+  field = "",
+): PackedSizeMeasurer | undefined {
+  if (type instanceof MutableRecordType) {
+    const gauges = type.fields.flatMap(([name, of]): PackedSizeMeasurer[] => {
+      const gauge = packedSizeMeasurerOf(of, room, joinFieldPath(field, name));
       return gauge ? [(words, address, note) => gauge(words, fieldAddress(address, name), note)] : [];
     });
     return inTurn(gauges);
   }
-  if (type instanceof NestedArrayPlace) {
-    const gauge = sizeGaugeOf(type.row as AnySchemaType, room, `${field}[*]`);
+  if (type instanceof MutableNestedArrayType) {
+    const gauge = packedSizeMeasurerOf(type.row as AnySchemaType, room, `${field}[*]`);
     return (
       gauge &&
       ((words, rows, note) => {
@@ -66,15 +70,15 @@ function valueGaugeOf(type: AnySchemaType, room: number, field: string): ValueGa
     const measure: SizeMeasuredField = { field, unit: "characters", least: 0, most: null };
     return (value, note) => note(measure, type.lengthOf(value));
   }
-  if (type instanceof SetPlace) {
+  if (type instanceof MutableSetType) {
     const items = inEach(type.item);
     return items && inTurn([...elements(type.capacity), items]);
   }
-  if (type instanceof ListPlace || type instanceof SequenceType) {
+  if (type instanceof MutableListType || type instanceof SequenceType) {
     const items = inEach(type.item as AnySchemaType);
     return inTurn([...elements(type.max), ...(items ? [items] : [])]);
   }
-  if (type instanceof ScalarArrayPlace) return inEach(type.item);
+  if (type instanceof MutableScalarArrayType) return inEach(type.item);
   if (type instanceof RecordValueType) {
     const gauges = type.fields.flatMap(([name, of]): ValueGauge[] => {
       const gauge = valueGaugeOf(of as AnySchemaType, room, joinFieldPath(field, name));

@@ -22,12 +22,12 @@ import {
 } from "./language/expression.ts";
 import { boundIdentifier } from "./language/formulas.ts";
 import { ADO_BRANCH_IDENTIFIERS } from "./language/refinement.ts";
-import type { ModelSignature } from "./language/signature.ts";
+import type { InferenceVocabulary } from "./language/signature.ts";
 import { singular } from "./language/templates.ts";
 import type { Clause } from "./separate/clause.ts";
 
 export interface ConjunctPrintOptions {
-  readonly signature: ModelSignature;
+  readonly signature: InferenceVocabulary;
   /** The names of the model's properties and conjuncts. */
   readonly taken: readonly string[];
   readonly isTyped: boolean;

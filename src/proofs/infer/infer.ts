@@ -23,17 +23,17 @@ import type {
 import { runWithinWorkBudget, workStepsSpent } from "../prove/logic/work.ts";
 import { groupIntoConjuncts } from "./conjuncts.ts";
 import { type AddedConjuncts, conjunctsFunctionCode, conjunctsModuleCode } from "./invariant-code.ts";
-import { wrapCode } from "./layout.ts";
+import { wrapCodeToLines } from "./layout.ts";
 import { StateSampler, type ViolatingSample } from "./samples.ts";
 import {
   type Clause,
   hasInnerQuantifier,
   hasSuccessorArithmetic,
-  lengthClauses,
+  listLengthBoundClauses,
   needsAdoTree,
 } from "./separate/clause.ts";
 import { type SampledInstance, type StateSample, sampledInstanceAt } from "./separate/sizes.ts";
-import { FiniteProofs } from "./small-proofs.ts";
+import { FiniteObligationProver } from "./small-proofs.ts";
 import { InferenceStuck, InvariantStrengthener } from "./strengthening.ts";
 
 /** The width of the beams that sample states. */
@@ -85,7 +85,7 @@ export type InferenceOutcome =
 export class InvariantInference {
   readonly #instance: Instance;
   readonly #sampling: StateSampler;
-  readonly #proofs: FiniteProofs;
+  readonly #proofs: FiniteObligationProver;
   readonly #strengthening: InvariantStrengthener;
   /** What the prover has found, and the next call of {@link advance} takes in. */
   #pendingUpdate: (() => void) | undefined;
@@ -99,7 +99,11 @@ export class InvariantInference {
   constructor(instance: Instance, proof: Proof, seed: number) {
     this.#instance = instance;
     this.#sampling = new StateSampler(instance, proof, { seed, width: WIDTH.inference });
-    this.#proofs = new FiniteProofs(proof, this.#sampling.sizes[0]!, this.#sampling.signature.refinement);
+    this.#proofs = new FiniteObligationProver(
+      proof,
+      this.#sampling.sizes[0]!,
+      this.#sampling.signature.refinement,
+    );
     this.#strengthening = new InvariantStrengthener(this.#sampling, this.#proofs);
   }
 
@@ -175,7 +179,7 @@ export class InvariantInference {
    */
   avoid(open: readonly OpenObligation[]): boolean {
     if (this.#lengths === undefined && open.some(({ name }) => name.endsWith(" without an error"))) {
-      this.#lengths = lengthClauses(this.#sampling.signature, this.#sampling.separator.templates);
+      this.#lengths = listLengthBoundClauses(this.#sampling.signature, this.#sampling.separator.templates);
       if (this.#lengths.length > 0) return true;
     }
     // The obligations may be false, at a larger size or where the solver has given up.
@@ -258,7 +262,7 @@ export class InvariantInference {
     const conjunctsIn = (isTyped: boolean): InferredConjunct[] =>
       this.#conjuncts(isTyped).map(({ name, code }) => ({
         name,
-        code: wrapCode(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
+        code: wrapCodeToLines(`${name}: ${code}`).join("\n").slice(`${name}: `.length),
       }));
     const conjuncts = conjunctsIn(isTyped);
     return {

@@ -10,7 +10,7 @@ import { objectKeyCode } from "./language/code.ts";
 import { MISSING_TYPE_MARK } from "./language/copies.ts";
 import type { ParametricType } from "./language/forms.ts";
 import { boundIdentifier } from "./language/formulas.ts";
-import type { ModelSignature } from "./language/signature.ts";
+import type { InferenceVocabulary } from "./language/signature.ts";
 
 /** Conjuncts as plain data, which another thread can add to its copy of the model. */
 export interface AddedConjuncts {
@@ -31,7 +31,7 @@ export function modelWithConjuncts(model: Model, { code, isAlone }: AddedConjunc
   );
 }
 
-export const referenceWithConjuncts = (
+export const modelReferenceWithConjuncts = (
   reference: ModelReference,
   addition: AddedConjuncts,
 ): ModelReference => ({
@@ -40,7 +40,7 @@ export const referenceWithConjuncts = (
   argument: [reference, addition],
 });
 
-/** The model of {@link referenceWithConjuncts}, for worker threads. */
+/** The model of {@link modelReferenceWithConjuncts}, for worker threads. */
 export async function loadModelWithConjuncts([reference, addition]: [
   ModelReference,
   AddedConjuncts,
@@ -55,7 +55,7 @@ const mentions = (code: string, name: string): boolean =>
 /** The second argument of `withConjuncts`. */
 export function conjunctsFunctionCode(
   conjuncts: readonly InferredConjunct[],
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   isTyped: boolean,
 ): string {
   const object = block(conjuncts.map(({ name, code }) => `${name}: ${code},`));
@@ -92,7 +92,7 @@ const block = (parts: readonly string[]): string => `{\n${parts.join("\n").repla
 /** A module that exports the model with its inferred conjuncts.  @param imported what follows `import`, and names it `model` */
 export function conjunctsModuleCode(
   conjuncts: readonly InferredConjunct[],
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   isTyped: boolean,
   imported: string,
 ): string {

@@ -6,7 +6,7 @@ const INDENT = "  ";
 /** The loosest first. */
 const BREAKS = [" => ", " || ", " && ", ", "];
 
-export function wrapCode(code: string, indent = ""): string[] {
+export function wrapCodeToLines(code: string, indent = ""): string[] {
   if (indent.length + code.length <= WIDTH) return [indent + code];
   const outer = outermost(code);
   const separator = BREAKS.find((one) => outer.includes(one));
@@ -17,7 +17,7 @@ export function wrapCode(code: string, indent = ""): string[] {
     );
     const starts = [0, ...ends.map((end) => end + separator.length)];
     return starts.flatMap((start, i) => {
-      const lines = wrapCode(code.slice(start, ends[i]), isArrow && i > 0 ? indent + INDENT : indent);
+      const lines = wrapCodeToLines(code.slice(start, ends[i]), isArrow && i > 0 ? indent + INDENT : indent);
       return i < ends.length ? lines.with(-1, lines.at(-1) + separator.trimEnd()) : lines;
     });
   }
@@ -28,7 +28,7 @@ export function wrapCode(code: string, indent = ""): string[] {
   const inner = code.slice(start + parameters.length, end).trim();
   return [
     indent + code.slice(0, start) + parameters,
-    ...wrapCode(inner, indent + INDENT),
+    ...wrapCodeToLines(inner, indent + INDENT),
     indent + code.slice(end),
   ];
 }

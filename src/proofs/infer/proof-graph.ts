@@ -15,14 +15,14 @@ export interface FiniteObligation {
   readonly isImplied?: boolean;
 }
 
-export interface ObligationSupport extends FiniteObligation {
+export interface ObligationUnsatCore extends FiniteObligation {
   readonly core: readonly Clause[];
   /** Whether the solver has given up without a counterexample. Only the final proof counts, so that may pass. */
   readonly isGuess: boolean;
 }
 
 export class ProofGraph {
-  readonly #supports = new Map<InductionGoal, ObligationSupport[]>([["model", []]]);
+  readonly #supports = new Map<InductionGoal, ObligationUnsatCore[]>([["model", []]]);
 
   /** In the order in which they were learnt. */
   get clauses(): Clause[] {
@@ -50,7 +50,7 @@ export class ProofGraph {
     this.reopen(({ core }) => core.includes(clause));
   }
 
-  supportsOf(goal: InductionGoal): readonly ObligationSupport[] {
+  supportsOf(goal: InductionGoal): readonly ObligationUnsatCore[] {
     return this.#supports.get(goal)!;
   }
 
@@ -58,13 +58,13 @@ export class ProofGraph {
     return !this.supportsOf(goal).some((one) => one.size === size && one.action === action);
   }
 
-  close(support: ObligationSupport): undefined {
+  close(support: ObligationUnsatCore): undefined {
     const { goal, size, action } = support;
     const others = this.supportsOf(goal).filter((one) => one.size !== size || one.action !== action);
     this.#supports.set(goal, [...others, support]);
   }
 
-  reopen(test: (support: ObligationSupport) => boolean): void {
+  reopen(test: (support: ObligationUnsatCore) => boolean): void {
     for (const [goal, supports] of this.#supports)
       this.#supports.set(
         goal,

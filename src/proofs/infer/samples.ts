@@ -8,7 +8,7 @@ import type { SafetyProperty } from "../../modelling/model/property.ts";
 import { violationReasonAt } from "../../modelling/model/violation.ts";
 import type { ProofScope } from "../../verdicts/judge/proof.ts";
 import { spendWorkSteps } from "../prove/logic/work.ts";
-import { ModelSignature } from "./language/signature.ts";
+import { InferenceVocabulary } from "./language/signature.ts";
 import { type ReachedSample, sampleByBeamSearch } from "./separate/beam.ts";
 import { SeparatingClauseFinder } from "./separate/separator.ts";
 import { instancesToSample, largeSampledInstances, type SampledInstance } from "./separate/sizes.ts";
@@ -26,7 +26,7 @@ const EXTRA_WIDTH = 4;
 const STEPS_PER_TEST = 2000;
 
 export class StateSampler {
-  readonly signature: ModelSignature;
+  readonly signature: InferenceVocabulary;
   readonly separator: SeparatingClauseFinder;
   /** The sizes at which induction is tried. */
   readonly sizes: SampledInstance[];
@@ -37,7 +37,7 @@ export class StateSampler {
   readonly #random: Random;
 
   constructor(instance: Instance, scope: ProofScope, { seed, width }: { seed: number; width: number }) {
-    this.signature = new ModelSignature(instance, scope);
+    this.signature = new InferenceVocabulary(instance, scope);
     this.separator = new SeparatingClauseFinder(this.signature);
     this.#scope = scope;
     this.#random = new Random(seed);
@@ -109,9 +109,12 @@ function objectionTo(
 }
 
 /** The run that has led to a sample. */
-export function traceToSample({ state, size, parent }: ReachedSample): { first: object; steps: PlainStep[] } {
+export function traceLeadingToSample({ state, size, parent }: ReachedSample): {
+  first: object;
+  steps: PlainStep[];
+} {
   if (parent === undefined) return { first: state, steps: [] };
-  const path = traceToSample(parent);
+  const path = traceLeadingToSample(parent);
   path.steps.push(
     [...enabledSteps(size.instance, parent.state)].find(({ after }) => isSameState(after, state))!,
   );

@@ -6,11 +6,11 @@ import type { Proof } from "../../verdicts/judge/proof.ts";
 import { runWithinWorkBudget } from "../prove/logic/work.ts";
 import { Unprovable } from "../prove/values/execution.ts";
 import type { AdoRefinement } from "./language/refinement.ts";
-import type { FiniteObligation, ObligationSupport } from "./proof-graph.ts";
+import type { FiniteObligation, ObligationUnsatCore } from "./proof-graph.ts";
 import { type Clause, clauseExcludesSample, needsAdoTree } from "./separate/clause.ts";
 import type { SampledInstance, StateSample } from "./separate/sizes.ts";
 import {
-  FiniteInduction,
+  FiniteInductionEncoder,
   IMPLICATION_PSEUDO_ACTION,
   type InductionQuery,
 } from "./solver/finite-induction.ts";
@@ -31,7 +31,7 @@ const CONFLICTS = { firstSize: 3000, others: 700 };
 const OTHERS = 12;
 const GIVING_UP: InductionQuery = { assuming: () => undefined };
 
-export class FiniteProofs {
+export class FiniteObligationProver {
   /** The actions and faults, and `undefined` for the first states. */
   readonly actions: readonly (string | undefined)[];
   /** The factor by which the limits in {@link CONFLICTS} are multiplied. */
@@ -42,7 +42,7 @@ export class FiniteProofs {
   readonly #first: SampledInstance;
   readonly #refinement: AdoRefinement | undefined;
   /** `null` for a size that is too large to be written out. */
-  readonly #inductions = new Map<SampledInstance, FiniteInduction | null>();
+  readonly #inductions = new Map<SampledInstance, FiniteInductionEncoder | null>();
 
   constructor(proof: Proof, first: SampledInstance, refinement: AdoRefinement | undefined) {
     this.actions = [...first.instance.transitions.map(({ name }) => name), undefined];
@@ -52,12 +52,13 @@ export class FiniteProofs {
   }
 
   /** @param likely clauses that will probably be needed */
-  begin(duty: FiniteObligation, likely: readonly Clause[]): FiniteProof {
+  begin(duty: FiniteObligation, likely: readonly Clause[]): FiniteObligationProof {
     const { goal, size, action, isImplied = false } = duty;
     const induction = getOrCreate(
       this.#inductions,
       size,
-      () => tryToWriteOut(() => new FiniteInduction(size.instance, this.#proof, this.#refinement)) ?? null,
+      () =>
+        tryToWriteOut(() => new FiniteInductionEncoder(size.instance, this.#proof, this.#refinement)) ?? null,
     );
     const attempts =
       induction &&
@@ -72,7 +73,12 @@ export class FiniteProofs {
       );
     if (attempts === undefined) this.#inductions.set(size, null);
     const conflicts = this.patience * CONFLICTS[size === this.#first ? "firstSize" : "others"];
-    return new FiniteProof(duty, attempts ?? [GIVING_UP], action === undefined ? [] : likely, conflicts);
+    return new FiniteObligationProof(
+      duty,
+      attempts ?? [GIVING_UP],
+      action === undefined ? [] : likely,
+      conflicts,
+    );
   }
 }
 
@@ -85,11 +91,11 @@ function tryToWriteOut<T>(code: () => T): T | undefined {
   }
 }
 
-export class FiniteProof {
+export class FiniteObligationProof {
   readonly #duty: FiniteObligation;
   readonly #attempts: readonly InductionQuery[];
   /** The latest support for each obligation of the duty. It is used again as long as all its clauses are assumed. */
-  readonly #supports = new Map<InductionQuery, ObligationSupport>();
+  readonly #supports = new Map<InductionQuery, ObligationUnsatCore>();
   readonly #assumed: Set<Clause>;
   readonly #conflicts: number;
 
@@ -110,12 +116,12 @@ export class FiniteProof {
   }
 
   /** This proof, split into one for each obligation. */
-  get parts(): FiniteProof[] {
-    return this.#attempts.map((one) => new FiniteProof(this.#duty, [one], [], this.#conflicts));
+  get parts(): FiniteObligationProof[] {
+    return this.#attempts.map((one) => new FiniteObligationProof(this.#duty, [one], [], this.#conflicts));
   }
 
   /** Tries to discharge the duty with some of the `usable` clauses, of which the earlier ones are preferred. */
-  tryWith(usable: readonly Clause[], assumed = this.#assumed): ObligationSupport | SampleCounterexample {
+  tryWith(usable: readonly Clause[], assumed = this.#assumed): ObligationUnsatCore | SampleCounterexample {
     for (const attempt of this.#attempts) {
       if (this.#supports.get(attempt)?.core.every((clause) => assumed.has(clause))) continue;
       const outcome = this.#outcomeOf(attempt, usable, assumed);
@@ -134,7 +140,7 @@ export class FiniteProof {
     attempt: InductionQuery,
     usable: readonly Clause[],
     assumed: Set<Clause>,
-  ): ObligationSupport | SampleCounterexample {
+  ): ObligationUnsatCore | SampleCounterexample {
     const { size, action } = this.#duty;
     for (;;) {
       const clauses = [...assumed];
@@ -170,7 +176,7 @@ export class FiniteProof {
   }
 
   /** Shrinks a support, so that it has as few clauses as possible besides the `old` ones, which are needed anyway. */
-  shrinkSupport(old: readonly Clause[], first: ObligationSupport): ObligationSupport {
+  shrinkSupport(old: readonly Clause[], first: ObligationUnsatCore): ObligationUnsatCore {
     let support = first;
     const added = first.core.filter((clause) => !old.includes(clause) && clause !== first.goal);
     for (const clause of first.isGuess ? [] : added.sort((a, b) => b.cost - a.cost)) {

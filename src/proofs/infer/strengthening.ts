@@ -15,7 +15,7 @@ import { runWithinWorkBudget } from "../prove/logic/work.ts";
 import {
   type FiniteObligation,
   type InductionGoal,
-  type ObligationSupport,
+  type ObligationUnsatCore,
   ProofGraph,
 } from "./proof-graph.ts";
 import type { StateSampler } from "./samples.ts";
@@ -23,7 +23,7 @@ import { type Clause, clauseExcludesSample, hasInnerQuantifier, needsAdoTree } f
 import type { DeadEndStep } from "./separate/hitting-set.ts";
 import type { ClauseCriteria } from "./separate/separator.ts";
 import type { SampledInstance, StateSample } from "./separate/sizes.ts";
-import type { FiniteProof, FiniteProofs, SampleCounterexample } from "./small-proofs.ts";
+import type { FiniteObligationProof, FiniteObligationProver, SampleCounterexample } from "./small-proofs.ts";
 import { IMPLICATION_PSEUDO_ACTION } from "./solver/finite-induction.ts";
 
 /** A state that no clause excludes, and from which a step breaks a claim of the model. */
@@ -54,7 +54,7 @@ export class InvariantStrengthener {
   /** The first state of the latest counterexample to the model's own claims. */
   latest: StateSample | undefined;
   readonly #sampling: StateSampler;
-  readonly #proofs: FiniteProofs;
+  readonly #proofs: FiniteObligationProver;
   readonly #trusted = new Set<InductionGoal>(["model"]);
   readonly #deadEnds: DeadEndStep[] = [];
   readonly #bans: ((clause: Clause) => boolean)[] = [];
@@ -63,9 +63,9 @@ export class InvariantStrengthener {
   /** For each such clause, the number of counterexamples at the time of the last try. A try is repeated only after a new one. */
   readonly #triedWithout = new Map<Clause, number>();
   /** The supports that {@link #addShortcuts} has extended. Once there is one, inference no longer tries to do without clauses. */
-  readonly #shortened = new Set<ObligationSupport>();
+  readonly #shortened = new Set<ObligationUnsatCore>();
 
-  constructor(sampling: StateSampler, proofs: FiniteProofs) {
+  constructor(sampling: StateSampler, proofs: FiniteObligationProver) {
     this.#sampling = sampling;
     this.#proofs = proofs;
   }
@@ -139,7 +139,7 @@ export class InvariantStrengthener {
   }
 
   /** Shallow clauses that are enough for `proof`, learning a few if need be. The result is empty if none are found. */
-  #plainCore(proof: FiniteProof): readonly Clause[] {
+  #plainCore(proof: FiniteObligationProof): readonly Clause[] {
     const { graph } = this;
     const old = graph.needed.filter(({ isDeep }) => !isDeep);
     for (let count = 0; count < MAX_SHORTCUTS; count++) {
@@ -329,7 +329,7 @@ export class InvariantStrengthener {
     );
     const usable = rest.filter((clause) => hasInnerQuantifier(spare) || !hasInnerQuantifier(clause));
     const premises = this.#premisesOf(spare, usable);
-    const supports: ObligationSupport[] = [];
+    const supports: ObligationUnsatCore[] = [];
     // Most tries fail, and a failure shows soonest at the first size, so the sizes are taken in order.
     const { sizes } = this.#sampling;
     for (const old of users.sort((a, b) => sizes.indexOf(a.size) - sizes.indexOf(b.size))) {

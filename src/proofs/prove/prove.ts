@@ -28,13 +28,13 @@ import { runWithinWorkBudget } from "./logic/work.ts";
 import { type ProofTask, proofCacheKey } from "./proof-task.ts";
 import { QUICK_STRATEGIES, type SolverStrategy, THOROUGH_STRATEGIES } from "./solver/strategies.ts";
 import { unprovedCorollaryMessage, unprovedObligationAdvice } from "./stages/advice.ts";
-import { AllSizesTranslation } from "./stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "./stages/all-sizes.ts";
 import { solverDifficultyAdvice } from "./stages/difficulty.ts";
 import { digestOfFormulas } from "./stages/digest.ts";
-import { MissedBranchSearch } from "./stages/missed-branches.ts";
+import { UncoveredBranchSearch } from "./stages/missed-branches.ts";
 import { ConcreteInductionCheck, MAX_CONCRETE_CHECK_STEPS } from "./stages/plain-induction.ts";
 import {
-  LARGER_INSTANCE_OFFSETS,
+  LARGER_INSTANCE_BOUND_INCREMENTS,
   SmallInstanceInduction,
   smallInstancesToTry,
   TooLarge,
@@ -70,7 +70,7 @@ export class Prover {
   readonly #task: ProofTask;
   /** The sizes that have proved too large to write out. No state is sought at or beyond them, except at the size of the search. */
   readonly #large: Instance[] = [];
-  #all: AllSizesTranslation | undefined;
+  #all: ParameterizedModelTranslation | undefined;
   /** The size of the search, which several stages use. */
   #first: SmallInstanceInduction | undefined;
   /** For each free bound, the largest value at which a counterexample to the open obligations was sought. */
@@ -136,7 +136,7 @@ export class Prover {
 
   async #runStages(): Promise<Partial<Proof>> {
     const { instance, pace, queries, isHasty } = this.#task;
-    const all = await pace.run(() => new AllSizesTranslation(instance.model, this.#task));
+    const all = await pace.run(() => new ParameterizedModelTranslation(instance.model, this.#task));
     this.#all = all;
     const wasPristine = await this.#isPristine();
     // The note of an earlier proof only spares the search for counterexamples: each obligation still needs an answer of its own.
@@ -160,7 +160,7 @@ export class Prover {
     if (check.breaches.length === 0) await all.tryOpen(ALL);
     this.#stage = CHECKING;
     if (all.open.length === 0) {
-      const missed = new MissedBranchSearch(check, all, this.#task, (at, use) =>
+      const missed = new UncoveredBranchSearch(check, all, this.#task, (at, use) =>
         this.#atSmallSize(at, use, WRITING.seek),
       );
       this.#beyondCheck = await missed.seek(instance.bounds);
@@ -196,7 +196,7 @@ export class Prover {
     };
   }
 
-  async #tryAll(all: AllSizesTranslation, strategies: readonly SolverStrategy[]): Promise<void> {
+  async #tryAll(all: ParameterizedModelTranslation, strategies: readonly SolverStrategy[]): Promise<void> {
     const { tell } = this.#task;
     this.#stage = "stating the obligations";
     await all.stateObligations();
@@ -205,7 +205,7 @@ export class Prover {
     await all.tryOpen(strategies, (name) => tell?.(`still open, trying harder: ${name}`));
   }
 
-  async #explain(all: AllSizesTranslation, one: Obligation): Promise<OpenObligation> {
+  async #explain(all: ParameterizedModelTranslation, one: Obligation): Promise<OpenObligation> {
     const { instance, queries } = this.#task;
     const isLayered = one.hypotheses.some(({ isAside }) => isAside);
     const lacking = isLayered
@@ -252,7 +252,7 @@ export class Prover {
 
   /** Looks for a counterexample to the open obligations at small sizes.  @param than only sizes smaller than these are tried */
   async #refuteOpen(
-    { open }: AllSizesTranslation,
+    { open }: ParameterizedModelTranslation,
     reach: "near" | "far",
     than?: Assignments,
   ): Promise<InductionCounterexample | undefined> {
@@ -278,14 +278,14 @@ export class Prover {
    */
   async #refuteAtNumbers(
     check: TranslationCheck,
-    all: AllSizesTranslation,
+    all: ParameterizedModelTranslation,
   ): Promise<InductionCounterexample | undefined> {
     const { instance, scope, pace } = this.#task;
     const { open, actions } = all;
     const [beyond, refute] =
       open.length > 0
         ? [
-            Math.max(...LARGER_INSTANCE_OFFSETS),
+            Math.max(...LARGER_INSTANCE_BOUND_INCREMENTS),
             (size: SmallInstanceInduction) => size.refuteObligations(open, SMALL_STEPS.later),
           ]
         : [
@@ -309,7 +309,7 @@ export class Prover {
    */
   async #confirmBreach(
     check: TranslationCheck,
-    all: AllSizesTranslation,
+    all: ParameterizedModelTranslation,
   ): Promise<InductionCounterexample | undefined> {
     const { scope, pace } = this.#task;
     const [first] = check.breaches;
@@ -361,7 +361,7 @@ export class Prover {
    * everything follows, so without such a state its obligations may be vacuous.
    */
   async #noteIfNeverEnabled(
-    all: AllSizesTranslation,
+    all: ParameterizedModelTranslation,
     check: TranslationCheck,
     action: string,
   ): Promise<void> {
@@ -386,7 +386,7 @@ const seekingText = ({ bounds }: Instance): string =>
   ["seeking a counterexample", assignmentsText(bounds)].filter(Boolean).join(" at ");
 
 /** The advice that needs no solver. */
-const firstAdvice = (all: AllSizesTranslation, one: Obligation): string[] => [
+const firstAdvice = (all: ParameterizedModelTranslation, one: Obligation): string[] => [
   ...(all.failedCorollaries.includes(one.claim) ? [unprovedCorollaryMessage(one.claim)] : []),
   ...solverDifficultyAdvice(all, one),
 ];

@@ -16,11 +16,14 @@ export interface ReportLengthBudget {
 }
 
 /** That of a whole pass, without its warnings. */
-export const PASS_REPORT_BUDGET: ReportLengthBudget = { lines: 6, words: 80 };
+export const PASSING_RUN_REPORT_BUDGET: ReportLengthBudget = { lines: 6, words: 80 };
 /** That of the caveats below a longer report. */
 export const CAVEATS_REPORT_BUDGET: ReportLengthBudget = { lines: 4, words: 80 };
 
-export const budgetAfterLines = (room: ReportLengthBudget, lines: readonly string[]): ReportLengthBudget => ({
+export const remainingReportBudget = (
+  room: ReportLengthBudget,
+  lines: readonly string[],
+): ReportLengthBudget => ({
   lines: room.lines - lines.length,
   words: lines.reduce((left, line) => left - line.split(" ").length, room.words),
 });
@@ -40,7 +43,7 @@ export function briefCaveatLines(run: Run, room: ReportLengthBudget, extras: rea
     ...assumptionReferenceLines(run, notes.length - shown.length),
   ];
   const fits = (shown: readonly string[]): boolean => {
-    const left = budgetAfterLines(room, linesWith(shown));
+    const left = remainingReportBudget(room, linesWith(shown));
     return left.lines >= 0 && left.words >= 0;
   };
   // The count of the other notes takes room too, so all of them may fit where some do not.

@@ -1,6 +1,6 @@
 /** Sorts what weakens a verdict by how briefly it can be said: a few words, a line of its own, or only an id to look up. */
 
-import { ASSUMPTIONS, identifyAssumptions } from "../../base/explanations/assumptions.ts";
+import { ASSUMPTIONS, matchAssumptionsToCatalog } from "../../base/explanations/assumptions.ts";
 import { SEARCH_RESTRICTION_REMARKS, VERDICT_REMARKS } from "../../base/explanations/remarks.ts";
 import { fillTemplate, matchTemplate, type TemplateValues } from "../../base/explanations/template.ts";
 import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
@@ -41,7 +41,7 @@ export function caveatsOf(run: Run): string[] {
 /** `assumes javascript, nodes, applied-log` */
 function assumptionsBriefly(run: Run): string[] {
   const ids = assumptionIdsOfRun(run);
-  const own = identifyAssumptions(run.assumptions ?? []).filter(({ id }) => id === null).length;
+  const own = matchAssumptionsToCatalog(run.assumptions ?? []).filter(({ id }) => id === null).length;
   const more = Math.max(0, ids.length - MAX_CAVEAT_IDS);
   const rest = more > 0 ? [`${more + own} more`] : own > 0 ? [`${own} of its own`] : [];
   const all = [...ids.slice(0, MAX_CAVEAT_IDS), ...rest];
@@ -60,7 +60,7 @@ export const propertyRemarks = ({ properties }: Run): string[] =>
 
 /** The contracts of a run, and then the ids of its other assumptions. */
 export function assumptionIdsOfRun({ assumptions = [] }: Run): string[] {
-  const assumed = identifyAssumptions(assumptions);
+  const assumed = matchAssumptionsToCatalog(assumptions);
   const contracts = assumed.flatMap(({ contract }) => contract ?? []);
   return [...new Set([...contracts, ...assumed.flatMap(({ id, contract }) => (contract ? [] : (id ?? [])))])];
 }

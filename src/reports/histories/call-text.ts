@@ -4,12 +4,15 @@ import type { HistoryFileLocation } from "../../specifications/history/formats/h
 import { ANY_OF_RESULT_FIELD } from "../../specifications/history/objects/nondeterministic.ts";
 import { loggedSetMembers } from "../../specifications/history/objects/value-set.ts";
 import { canonicalText, isList, type Value } from "../../specifications/history/operations/value.ts";
-import type { JudgedOperation } from "../../verdicts/judge/judge-history.ts";
+import type { ReportedHistoryOperation } from "../../verdicts/judge/judge-history.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
 
 /** `write(1)` */
-export function operationCallText({ method, args }: Pick<JudgedOperation, "method" | "args">): string {
+export function operationCallText({
+  method,
+  args,
+}: Pick<ReportedHistoryOperation, "method" | "args">): string {
   return `${escapeUnprintable(method)}(${args.map(valueText).join(", ")})`;
 }
 

@@ -1,6 +1,6 @@
 /** Draws the operations of a history as bars on a timeline, to show their order and overlaps. */
 
-import type { HistoryExplanation, JudgedOperation } from "../../verdicts/judge/judge-history.ts";
+import type { HistoryExplanation, ReportedHistoryOperation } from "../../verdicts/judge/judge-history.ts";
 import { countWithNoun } from "../text/figures.ts";
 import type { TerminalStyler } from "../text/paint.ts";
 import { escapeUnprintable } from "../text/printable.ts";
@@ -18,14 +18,14 @@ const INDENT = "  ";
 /** The last operations of the prefix that cannot be linearized, one a line, at most `room` columns wide. */
 export function historyDiagramLines(
   { operations: known, returning, position }: HistoryExplanation,
-  operations: readonly JudgedOperation[],
+  operations: readonly ReportedHistoryOperation[],
   room: number,
   paint: TerminalStyler,
 ): string[] {
-  const endOf = ({ isPending, ended }: JudgedOperation): number =>
+  const endOf = ({ isPending, ended }: ReportedHistoryOperation): number =>
     isPending || ended === null || ended > position ? Infinity : ended;
   // Rank a pending operation by its call, so that old ones do not crowd out recent operations.
-  const recency = (operation: JudgedOperation): number =>
+  const recency = (operation: ReportedHistoryOperation): number =>
     operation.isPending ? operation.called : Math.min(endOf(operation), position);
   const shown = known
     .toSorted((a, b) => recency(operations[b]!) - recency(operations[a]!))
@@ -78,7 +78,7 @@ export function historyDiagramLines(
 const HEAD = ["line", "client", "call", "time"];
 
 /** `read() → 1`. A call that is still open at the end of the prefix gets a question mark. */
-function answeredText(operation: JudgedOperation, isOpen: boolean): string {
+function answeredText(operation: ReportedHistoryOperation, isOpen: boolean): string {
   const { result } = operation;
   const answer = isOpen ? " → ?" : result === undefined ? "" : ` → ${valueText(result)}`;
   return operationCallText(operation) + answer;

@@ -1,6 +1,6 @@
 /** Formats the result of `muchado linearize` as JSON. */
 
-import type { HistoryJudgement, HistoryLimit } from "../../verdicts/judge/judge-history.ts";
+import type { HistoryCheckLimitKind, HistoryJudgement } from "../../verdicts/judge/judge-history.ts";
 
 /** The complete result for one history. */
 export interface HistoryCheckResult {
@@ -11,7 +11,7 @@ export interface HistoryCheckResult {
   readonly specification: string;
   readonly judgement: HistoryJudgement;
   /** The limit that ended the search without a verdict; `null` if there is a verdict. */
-  readonly limit: HistoryLimit | "interrupted" | null;
+  readonly limit: HistoryCheckLimitKind | "interrupted" | null;
   readonly seconds: number;
   /** The command that repeats the run. */
   readonly repeat: string;

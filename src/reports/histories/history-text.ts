@@ -6,7 +6,7 @@ import type { HistoryVacuityEvidence } from "../../verdicts/judge/history-eviden
 import type {
   HistoryExplanation,
   HistoryProgress,
-  JudgedOperation,
+  ReportedHistoryOperation,
 } from "../../verdicts/judge/judge-history.ts";
 import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
 import type { TerminalStyler } from "../text/paint.ts";
@@ -122,7 +122,7 @@ function progressText({
 
 function explanationLines(
   explanation: HistoryExplanation,
-  operations: readonly JudgedOperation[],
+  operations: readonly ReportedHistoryOperation[],
   room: number,
   paint: TerminalStyler,
 ): string[] {
@@ -168,14 +168,14 @@ function hintsOf({ failed, initial, isNullRead }: HistoryExplanation): string[] 
   return hints;
 }
 
-function resultText({ result }: JudgedOperation): string {
+function resultText({ result }: ReportedHistoryOperation): string {
   return result === undefined ? "returned" : `answered ${valueText(result)}`;
 }
 
 function attemptLines(
   { steps, state, stuck, answer }: FailedLinearization,
   number: number,
-  operations: readonly JudgedOperation[],
+  operations: readonly ReportedHistoryOperation[],
   room: number,
 ): string[] {
   const before = Math.max(0, steps.length - SHOWN_STEPS);
@@ -193,7 +193,7 @@ function attemptLines(
   return [`  ${number}. ${first!.trimStart()}`, ...more];
 }
 
-const stepText = (operation: JudgedOperation): string =>
+const stepText = (operation: ReportedHistoryOperation): string =>
   `${operationCallText(operation)} by ${escapeUnprintable(operation.client)}`;
 
 /** Wraps text into indented lines of at most `width` columns. A longer word gets a line of its own. */

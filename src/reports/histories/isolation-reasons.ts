@@ -7,9 +7,9 @@ import type {
   Anomaly,
   AnomalyKind,
 } from "../../specifications/history/isolation/versions.ts";
-import { nameOfKey } from "../../specifications/history/operations/recording.ts";
+import { historyNameOfKey } from "../../specifications/history/operations/recording.ts";
 import { isList, isSameValue, type Value } from "../../specifications/history/operations/value.ts";
-import type { JudgedTransaction } from "../../verdicts/judge/judge-isolation.ts";
+import type { ReportedTransaction } from "../../verdicts/judge/judge-isolation.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import { truncate } from "../text/wrap.ts";
 import { historyLocationText, valueText } from "./call-text.ts";
@@ -63,7 +63,7 @@ export function explainIsolationAnomaly(anomaly: Anomaly): AnomalyExplanation {
 
 export function explainConflictCycle(
   { transactions, cycle }: UnorderableTransactions,
-  known: readonly JudgedTransaction[],
+  known: readonly ReportedTransaction[],
 ): AnomalyExplanation {
   const isAnyOrder = cycle.length === 0;
   const reasons = isAnyOrder
@@ -84,7 +84,7 @@ function nameOfCycle(cycle: readonly TransactionDependency[]): string {
 function reasonOf(
   link: TransactionDependency,
   named: readonly number[],
-  known: readonly JudgedTransaction[],
+  known: readonly ReportedTransaction[],
 ): ReasonTree {
   const { key, value, witness, because = [] } = link;
   const [from, to] = [nameIn(named, link.from), nameIn(named, link.to)];
@@ -122,7 +122,7 @@ function reasonOf(
 
 export function ambiguousWriterText(
   { kind, key, value, transactions }: AmbiguousWriter,
-  known: readonly JudgedTransaction[],
+  known: readonly ReportedTransaction[],
 ): string {
   const lines = transactions.slice(0, 2).map((index) => historyLocationText(known[index]!));
   const name = keyText(key);
@@ -134,7 +134,7 @@ export function ambiguousWriterText(
 const nameIn = (transactions: readonly number[], index: number): string =>
   `T${transactions.indexOf(index) + 1}`;
 
-const keyText = (key: Value): string => truncate(escapeUnprintable(nameOfKey(key)), LONGEST_KEY);
+const keyText = (key: Value): string => truncate(escapeUnprintable(historyNameOfKey(key)), LONGEST_KEY);
 
 const readText = (key: Value, value: Value): string => `read(${keyText(key)}) → ${readValueText(value)}`;
 
@@ -156,7 +156,7 @@ function readValueText(value: Value): string {
 }
 
 /** `read(x) → 1, write(x, 2)` */
-export function transactionStepsText({ steps, outcome }: JudgedTransaction): string {
+export function transactionStepsText({ steps, outcome }: ReportedTransaction): string {
   return steps
     .map(({ kind, key, value }) => {
       if (kind !== "read") return `${kind}(${keyText(key)}, ${valueText(value)})`;

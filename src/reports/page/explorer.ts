@@ -13,7 +13,7 @@ import {
 } from "../../modelling/model/plain.ts";
 import {
   isLivenessProperty,
-  isPassingAnswer,
+  isPassingPropertyResult,
   isWitness,
   type Property,
 } from "../../modelling/model/property.ts";
@@ -24,7 +24,7 @@ import {
   violationReasonAt,
 } from "../../modelling/model/violation.ts";
 import { stateDiffLines } from "../../modelling/schema/diff.ts";
-import type { Path } from "../../search/explore/paths/find-paths.ts";
+import type { PlainDataPath } from "../../search/explore/paths/find-paths.ts";
 import { explainViolation } from "../../specifications/refine/explain-violation.ts";
 import { describePath } from "../../verdicts/trace/describe-path.ts";
 import { documentTrace, type Origin, propertyNamed } from "../../verdicts/trace/document-trace.ts";
@@ -34,11 +34,11 @@ import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 import { disabledStepReasonLines } from "../runs/replay-text.ts";
 import { countWithNoun } from "../text/figures.ts";
 import {
-  type ChoicePath,
   DEFAULT_PROPERTIES_WILDCARD,
   type EnabledStepList,
   type PathDescription,
   type ReplayedTracePath,
+  type StepIndexPath,
   type StepPropertyStatus,
   violatedPropertyStatus,
 } from "./page-data.ts";
@@ -80,9 +80,9 @@ export class ExplorerBackend {
   }
 
   /** Describes a path. `watched` names a property or the default ones, or is empty.  @throws NoSuchWay */
-  story(way: ChoicePath, watched: string): PathDescription {
+  story(way: StepIndexPath, watched: string): PathDescription {
     const places = way.map((_, i) => this.#placeAt(way.slice(0, i + 1)));
-    const path: Path = {
+    const path: PlainDataPath = {
       first: places[0]!.state,
       steps: places.flatMap(({ step }) => (step === undefined ? [] : [step])),
     };
@@ -103,7 +103,7 @@ export class ExplorerBackend {
   }
 
   /** The enabled steps at the end of a path, in the order in which paths number them.  @throws NoSuchWay */
-  moves(way: ChoicePath, watched: string): EnabledStepList {
+  moves(way: StepIndexPath, watched: string): EnabledStepList {
     const { state } = this.#placeAt(way);
     const { steps, fault } = this.#stepsAt(state);
     const moves = steps.map(({ label, after }) => ({
@@ -151,7 +151,7 @@ export class ExplorerBackend {
   }
 
   /** The index of the enabled step with the same label. Among several, it prefers the one that leads to the same state. */
-  #follow({ label, state }: DocumentedStep, way: ChoicePath): number | undefined {
+  #follow({ label, state }: DocumentedStep, way: StepIndexPath): number | undefined {
     const enabled = this.#stepsAt(this.#placeAt(way).state).steps;
     const named = [...enabled.entries()].filter(([, step]) => step.label.text === label);
     const [next] = named.find(([, { after }]) => isSameState(after, state)) ?? named[0] ?? [];
@@ -172,7 +172,7 @@ export class ExplorerBackend {
     return `The trace begins in another state: it is of ${target} with ${assignmentsText({ ...bounds, ...faults })}, and this is ${this.#origin.target} with ${own}.`;
   }
 
-  #placeAt(way: ChoicePath): PathEnd {
+  #placeAt(way: StepIndexPath): PathEnd {
     const key = way.join(".");
     const known = this.#places.get(key);
     if (known !== undefined) return known;
@@ -182,7 +182,7 @@ export class ExplorerBackend {
     return place;
   }
 
-  #walkTo(way: ChoicePath): PathEnd {
+  #walkTo(way: StepIndexPath): PathEnd {
     const choice = way.at(-1) ?? 0;
     if (way.length <= 1) {
       const state = this.#firsts[choice];
@@ -248,7 +248,9 @@ export class ExplorerBackend {
         : { tone: "plain", text: `${watched} is not witnessed here` };
     }
     if (isLivenessProperty(property)) {
-      const isMet = isPassingAnswer(property.test(plainDraftOf(this.#instance, { state: arrival.after })));
+      const isMet = isPassingPropertyResult(
+        property.test(plainDraftOf(this.#instance, { state: arrival.after })),
+      );
       return {
         tone: "plain",
         text: `${watched}, which whole runs have to meet, is ${isMet ? "" : "not "}met here`,

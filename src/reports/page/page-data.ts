@@ -40,7 +40,7 @@ export const DEFAULT_PROPERTIES_WILDCARD = "*";
  * A path as indices: that of the first state, and then that of each step among the enabled ones. The engine keeps both orders
  * fixed, so a path keeps its meaning as long as the model does not change.
  */
-export type ChoicePath = readonly number[];
+export type StepIndexPath = readonly number[];
 
 /** The result of a property for a step and the state that it leads to. */
 export interface StepPropertyStatus {
@@ -93,7 +93,7 @@ export interface EnabledStepList {
 
 /** The path of a trace in the model, as far as the model can follow it. */
 export interface ReplayedTracePath {
-  readonly way: ChoicePath;
+  readonly way: StepIndexPath;
   /** Why the path ends early or reaches other states; `null` if it matches the whole trace. */
   readonly remark: string | null;
 }

@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { PAGE_DATA_ELEMENT_ID } from "./page-data.ts";
 
 /** What a page is made of besides its data. */
-export interface PageParts {
+export interface HtmlPageParts {
   readonly title: string;
   readonly script: string;
   readonly style: string;
@@ -13,7 +13,7 @@ export interface PageParts {
 }
 
 /** The HTML of a page. The policy allows its script and style by their digests, so a model's text can never run as code. */
-export function pageHtml(data: object, { title, script, style, asksServer }: PageParts): string {
+export function pageHtml(data: object, { title, script, style, asksServer }: HtmlPageParts): string {
   const policy = [
     "default-src 'none'",
     `script-src '${digest(script)}'`,

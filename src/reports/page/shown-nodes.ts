@@ -1,7 +1,7 @@
 /** Reads the nodes of a library from the states of a trace, and tells in Raft's words what each step does to them. */
 
-import { type Method, showMethod, showOwner } from "../../specifications/ado/ado-r.ts";
-import { membersOf, showMembers } from "../../specifications/refine/members.ts";
+import { adoMethodText, type Method, roundOwnerText } from "../../specifications/ado/ado-r.ts";
+import { observedMembershipOf, showMembership } from "../../specifications/refine/members.ts";
 import { committedCount, type Entry } from "../../specifications/refine/observation.ts";
 import { type Observed, showEntry } from "../../specifications/refine/observed.ts";
 import type { LocalState } from "../../systems/nodes/calls/values.ts";
@@ -15,7 +15,7 @@ export interface ClusterState {
 }
 
 /** An entry of a node's log. */
-export interface LogCell {
+export interface DisplayedLogEntry {
   /** `undefined` for a compacted entry that the observer does not know. */
   readonly entry: Entry | undefined;
   readonly isCommitted: boolean;
@@ -26,7 +26,7 @@ export interface LogCell {
 const MAX_UNKNOWN = 100;
 
 /** A node's whole log. The compacted entries are those that the observer knows to be committed. */
-export function logCellsOf({ nodes, ado }: ClusterState, node: number): LogCell[] {
+export function displayedLogEntriesOf({ nodes, ado }: ClusterState, node: number): DisplayedLogEntry[] {
   const { log = [], compacted = 0 } = nodes[node]!;
   if (compacted > ado.committed.length + MAX_UNKNOWN) return [];
   const count = committedCount(nodes[node]!);
@@ -40,22 +40,22 @@ export const logEntryText = (entry: Entry | undefined): string =>
 export const isNodeUp = ({ _host }: LocalState): boolean => _host.identity !== undefined;
 
 /** `undefined` if the node shows no members. */
-export function membersText(local: LocalState): string | undefined {
-  const members = membersOf(local);
-  return members && `voters ${showMembers(members)}`;
+export function clusterMembersText(local: LocalState): string | undefined {
+  const members = observedMembershipOf(local);
+  return members && `voters ${showMembership(members)}`;
 }
 
 /** Whether another entry than this one has been committed at an index, counted from 0. */
 export const conflictsWithCommittedEntry = (
   { ado }: ClusterState,
-  { entry }: LogCell,
+  { entry }: DisplayedLogEntry,
   index: number,
 ): boolean => index < ado.committed.length && logEntryText(ado.committed[index]) !== logEntryText(entry);
 
 /** The positions in the ADO's tree of the entries that are committed, whether or not the ADO has allowed that. */
 export function committedPositions(state: ClusterState): Set<string> {
   const own = state.nodes.map((_, node) =>
-    logCellsOf(state, node).flatMap(({ entry, isCommitted }) => (isCommitted && entry) || []),
+    displayedLogEntriesOf(state, node).flatMap(({ entry, isCommitted }) => (isCommitted && entry) || []),
   );
   return new Set(
     [state.ado.committed, ...own].flatMap((log) =>
@@ -80,10 +80,10 @@ export const hasNodeFailed = ({ _host }: LocalState): boolean => _host.failure !
 
 function milestonesBetween(before: ClusterState, after: ClusterState): string[] {
   const ofNodes = after.nodes.flatMap((local, node) => {
-    if (hasNodeFailed(local) && !hasNodeFailed(before.nodes[node]!)) return `${showOwner(node)} fails`;
+    if (hasNodeFailed(local) && !hasNodeFailed(before.nodes[node]!)) return `${roundOwnerText(node)} fails`;
     if (!isNodeUp(local) || !isNodeUp(before.nodes[node]!)) return [];
-    const [was, is] = [logCellsOf(before, node), logCellsOf(after, node)];
-    const differs = (others: readonly LogCell[]) => (cell: LogCell, i: number) =>
+    const [was, is] = [displayedLogEntriesOf(before, node), displayedLogEntriesOf(after, node)];
+    const differs = (others: readonly DisplayedLogEntry[]) => (cell: DisplayedLogEntry, i: number) =>
       i >= others.length || logEntryText(cell.entry) !== logEntryText(others[i]!.entry);
     const verbs = {
       loses: was.filter(differs(is)),
@@ -96,11 +96,11 @@ function milestonesBetween(before: ClusterState, after: ClusterState): string[] 
       ...Object.entries(verbs).flatMap(([verb, cells]) =>
         cells.length === 0 ? [] : `${verb} ${cells.map(({ entry }) => logEntryText(entry)).join(", ")}`,
       ),
-      ...(membersText(local) === membersText(before.nodes[node]!)
+      ...(clusterMembersText(local) === clusterMembersText(before.nodes[node]!)
         ? []
-        : [`now has ${membersText(local) ?? "no members"}`]),
+        : [`now has ${clusterMembersText(local) ?? "no members"}`]),
     ];
-    return deeds.length === 0 ? [] : `${showOwner(node)} ${deeds.join("; ")}`;
+    return deeds.length === 0 ? [] : `${roundOwnerText(node)} ${deeds.join("; ")}`;
   });
   const answers = after.requests.flatMap(({ results }, i) =>
     results.slice(before.requests[i]?.results.length).map((result) => `c${i + 1} gets ${resultText(result)}`),
@@ -108,7 +108,7 @@ function milestonesBetween(before: ClusterState, after: ClusterState): string[] 
   return [...ofNodes, ...answers];
 }
 
-const resultText = (result: Method): string => showMethod(result) || '""';
+const resultText = (result: Method): string => adoMethodText(result) || '""';
 
 function isElected(before: ClusterState, after: ClusterState, node: number): boolean {
   const [was, is] = [before.nodes[node]!, after.nodes[node]!];
@@ -125,10 +125,10 @@ export function earlierConflictingStep(states: readonly ClusterState[], at: numb
     const step = states.slice(0, at).findIndex(test);
     return step < 0 ? undefined : step;
   };
-  const lacks = (cells: readonly LogCell[], entry: Entry | undefined, i: number): boolean =>
+  const lacks = (cells: readonly DisplayedLogEntry[], entry: Entry | undefined, i: number): boolean =>
     logEntryText(cells[i]?.entry) !== logEntryText(entry);
   const steps = after.nodes.flatMap(({ term = 1 }, node) => {
-    const cells = logCellsOf(after, node);
+    const cells = displayedLogEntriesOf(after, node);
     if (isElected(before, after, node))
       return [
         firstWhere(({ nodes }) => nodes.some((other) => other.leads && (other.term ?? 1) === term)),
@@ -138,7 +138,7 @@ export function earlierConflictingStep(states: readonly ClusterState[], at: numb
       ];
     const last = cells.findLastIndex(({ isCommitted }) => isCommitted);
     const entry = cells[last]?.entry;
-    if (entry === undefined || logCellsOf(before, node)[last]?.isCommitted) return [];
+    if (entry === undefined || displayedLogEntriesOf(before, node)[last]?.isCommitted) return [];
     return [
       firstWhere((state) =>
         cells.some((cell, i) => cell.isCommitted && conflictsWithCommittedEntry(state, cell, i)),
@@ -146,7 +146,9 @@ export function earlierConflictingStep(states: readonly ClusterState[], at: numb
       firstWhere((state) =>
         state.nodes.some(
           (other, id) =>
-            other.leads && (other.term ?? 1) > entry.term && lacks(logCellsOf(state, id), entry, last),
+            other.leads &&
+            (other.term ?? 1) > entry.term &&
+            lacks(displayedLogEntriesOf(state, id), entry, last),
         ),
       ),
     ];

@@ -5,17 +5,21 @@
 
 import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 import type { GateFailure } from "../../verdicts/gate/gates.ts";
-import { mutantResultOf, type TriedMutant, unexpectedResults } from "../../verdicts/gate/mutants.ts";
+import {
+  type MutantWithRuns,
+  mutantResultOf,
+  unexpectedMutantRunMessages,
+} from "../../verdicts/gate/mutants.ts";
 import { incompleteProofReason } from "../../verdicts/judge/proof.ts";
 import {
-  earlyEndText,
   isRunUndecided,
   type PropertyResult,
   type Run,
+  searchStopReasonText,
   unconfirmedViolationTexts,
 } from "../../verdicts/judge/run.ts";
 import { configurationText, runReportText } from "../runs/run-text.ts";
-import { sweepWithoutViolation } from "../runs/sweep-text.ts";
+import { sweepSummaryUnlessViolated } from "../runs/sweep-text.ts";
 import { createTerminalStyler } from "../text/paint.ts";
 import { type XmlElement, xmlDocument, xmlElement } from "../text/xml.ts";
 import { type CiReport, runTitle } from "./pipeline-report.ts";
@@ -42,7 +46,7 @@ interface Suite {
 /** One document that the schema of Jenkins' JUnit reader accepts. */
 export function junitXml({ outcome, startedAt }: CiReport): string {
   const { runs, mutants, failures } = outcome;
-  const ofMutants = mutants.flatMap(unexpectedResults);
+  const ofMutants = mutants.flatMap(unexpectedMutantRunMessages);
   const suites = [
     ...runs.map((run, i) =>
       suiteOfRun(
@@ -96,7 +100,7 @@ function suiteOfRun(run: Run, failures: readonly GateFailure[]): Suite {
   const { bounds, faults, states, transitions, depth, workers } = run;
   const classname = classOf(run.target) + configurationText(run);
   // The properties of a sweep are undecided unless one is violated.
-  const results = sweepWithoutViolation(run) ? [] : run.properties;
+  const results = sweepSummaryUnlessViolated(run) ? [] : run.properties;
   const asked = results.map((property): Case => {
     return { name: property.name, classname, seconds: 0, end: endOf(property, run) };
   });
@@ -161,7 +165,7 @@ function endOfSearch(run: Run): End | undefined {
   return {
     kind: "skipped",
     type: "inconclusive",
-    text: `inconclusive: ${unconfirmedViolationTexts(run)[0] ?? earlyEndText(limit)}`,
+    text: `inconclusive: ${unconfirmedViolationTexts(run)[0] ?? searchStopReasonText(limit)}`,
   };
 }
 
@@ -192,7 +196,7 @@ function endOf({ verdict, why, trace, isKnown }: PropertyResult, { expected }: R
   }
 }
 
-function suiteOfMutants(mutants: readonly TriedMutant[]): Suite {
+function suiteOfMutants(mutants: readonly MutantWithRuns[]): Suite {
   const cases = mutants.map((tried): Case => {
     const { mutant, runs } = tried;
     const seconds = runs.reduce((sum, { run }) => sum + run.seconds, 0);
@@ -207,9 +211,9 @@ function suiteOfMutants(mutants: readonly TriedMutant[]): Suite {
   return { name: "mutants", cases, seconds: all, properties: {}, output: undefined };
 }
 
-function endOfMutant(tried: TriedMutant): End | undefined {
+function endOfMutant(tried: MutantWithRuns): End | undefined {
   const fates = tried.runs.map(({ run }) => mutantResultOf(run));
-  const text = unexpectedResults(tried).join("\n");
+  const text = unexpectedMutantRunMessages(tried).join("\n");
   if (fates.includes("failed")) {
     const failures = tried.runs.flatMap(({ run }) => run.failure?.message ?? []);
     return { kind: "error", type: "failure", text: failures.join("\n") };

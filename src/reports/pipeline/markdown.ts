@@ -6,7 +6,7 @@ import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 import { mermaidText } from "../exports/export-mermaid.ts";
 import { knownViolationLines } from "../runs/known-text.ts";
 import { runStatusOf, undecidedPropertyLines } from "../runs/run-text.ts";
-import { sweepReportLines, sweepStatisticsText, sweepWithoutViolation } from "../runs/sweep-text.ts";
+import { sweepReportLines, sweepStatisticsText, sweepSummaryUnlessViolated } from "../runs/sweep-text.ts";
 import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
 import { createTerminalStyler } from "../text/paint.ts";
 import { escapeUnprintable, printableLines } from "../text/printable.ts";
@@ -52,7 +52,7 @@ function table(runs: readonly Run[]): string {
     `**${runStatusOf(run)}**`,
     // A table ends a cell at a pipe even within a code span. Elsewhere the backslash would be shown.
     code(runTitle(run)).replaceAll("|", "\\|"),
-    ...(sweepWithoutViolation(run)
+    ...(sweepSummaryUnlessViolated(run)
       ? ["", "", ""]
       : [formatCount(run.states), formatCount(run.transitions), String(run.depth)]),
     durationText(run.seconds),
@@ -67,7 +67,7 @@ function table(runs: readonly Run[]): string {
 
 /** The table of a sweep that has found no violation. */
 function swept(run: Run): string {
-  const sweep = sweepWithoutViolation(run);
+  const sweep = sweepSummaryUnlessViolated(run);
   if (sweep === undefined) return "";
   const lines = [sweepStatisticsText(sweep), ...sweepReportLines(run, sweep)];
   return `### Sweep of ${code(runTitle(run))}\n\n${codeBlock(lines.join("\n"), "text")}\n\n`;

@@ -12,7 +12,7 @@ import {
   type UnmutatedCode,
 } from "../../verdicts/gate/generated-mutants.ts";
 import { runToJson } from "../../verdicts/judge/document.ts";
-import { earlyEndText, holdsNonVacuously } from "../../verdicts/judge/run.ts";
+import { holdsNonVacuously, searchStopReasonText } from "../../verdicts/judge/run.ts";
 import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import type { TextReportOptions } from "../text/text-options.ts";
@@ -118,7 +118,7 @@ const COUNTED: { readonly [Fate in MutantFate]: readonly [one: string, several?:
 
 function summary({ target, runs, mutants, limit, seconds }: MutationTestResult): string {
   if (mutants.length === 0 && limit !== null)
-    return `${target}: ${earlyEndText(limit)} before any mutant was tried`;
+    return `${target}: ${searchStopReasonText(limit)} before any mutant was tried`;
   if (!runs.every(holdsNonVacuously))
     return `${target}: no mutant was tried, since the target itself does not pass`;
   if (mutants.length === 0) return `${target}: no mutant could be made`;
@@ -128,7 +128,9 @@ function summary({ target, runs, mutants, limit, seconds }: MutationTestResult):
   });
   const untried = mutants.find(({ fate }) => fate === "not tried");
   const end =
-    limit === null ? "" : `; ${earlyEndText(limit)}${untried ? ` at ${untried.file}:${untried.line}` : ""}`;
+    limit === null
+      ? ""
+      : `; ${searchStopReasonText(limit)}${untried ? ` at ${untried.file}:${untried.line}` : ""}`;
   return `${countWithNoun(mutants.length, "mutant")} of ${target} in ${durationText(seconds)}: ${parts.join(", ")}${end}`;
 }
 

@@ -1,10 +1,10 @@
 /** Formats the kill matrix as text and as JSON: which mutants are caught, at which bounds, and by which property. */
 
 import {
+  type MutantWithRuns,
   mutantResultOf,
   showBounds,
-  type TriedMutant,
-  unexpectedResults,
+  unexpectedMutantRunMessages,
 } from "../../verdicts/gate/mutants.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import { formatCount } from "../text/figures.ts";
@@ -19,7 +19,7 @@ function caught({ properties }: Run): { by: string; why: string | null; length: 
 }
 
 /** The lines for one mutant. */
-export function killMatrixRowText(tried: TriedMutant, paint: TerminalStyler): string {
+export function killMatrixRowText(tried: MutantWithRuns, paint: TerminalStyler): string {
   const { mutant, runs } = tried;
   const lines = runs.map(({ at, run }) => {
     const found = caught(run);
@@ -27,7 +27,7 @@ export function killMatrixRowText(tried: TriedMutant, paint: TerminalStyler): st
       found === undefined ? "" : ` by ${found.by} in ${found.length} steps: ${found.why?.split("\n")[0]}`;
     return `  ${mutantResultOf(run)} at ${showBounds(at)}${how} (${formatCount(run.states)} states)`;
   });
-  const wrong = unexpectedResults(tried).map((message) =>
+  const wrong = unexpectedMutantRunMessages(tried).map((message) =>
     paint.bad(escapeUnprintable(`  UNEXPECTED: ${message}`)),
   );
   const survives = mutant.survives === undefined ? [] : [`  expected to survive: ${mutant.survives}`];
@@ -36,14 +36,14 @@ export function killMatrixRowText(tried: TriedMutant, paint: TerminalStyler): st
 }
 
 /** One JSON document. */
-export const killMatrixDocument = (tried: readonly TriedMutant[]) => ({ mutants: killMatrixRows(tried) });
+export const killMatrixDocument = (tried: readonly MutantWithRuns[]) => ({ mutants: killMatrixRows(tried) });
 
 /** How one mutant has fared. */
 export interface MutantJson extends ReturnType<typeof matrixRow> {}
 
-export const killMatrixRows = (tried: readonly TriedMutant[]): MutantJson[] => tried.map(matrixRow);
+export const killMatrixRows = (tried: readonly MutantWithRuns[]): MutantJson[] => tried.map(matrixRow);
 
-function matrixRow({ mutant, runs }: TriedMutant) {
+function matrixRow({ mutant, runs }: MutantWithRuns) {
   const found = caught(runs[0]!.run);
   return {
     name: mutant.model.name,

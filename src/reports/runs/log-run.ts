@@ -1,6 +1,6 @@
 /** Converts the validation of a log to a `Run`, so that `muchado ci` reports it like a search. */
 
-import { blankRunWithoutModel } from "../../verdicts/judge/blank-run.ts";
+import { blankRunResultWithoutModel } from "../../verdicts/judge/blank-run.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
 import type { Validation } from "../../verdicts/validate/validate.ts";
 import { logRejectionText } from "./validation.ts";
@@ -54,7 +54,7 @@ export function runFromLogValidation(validation: Validation, context: LogValidat
 /** An inconclusive run, for a log that has not been validated. */
 export function unvalidatedLogRun({ log, target, seconds, repeat }: LogValidationRunContext): Run {
   return {
-    ...blankRunWithoutModel({ target: `${log} by ${target}`, workers: 1, seconds, repeat }),
+    ...blankRunResultWithoutModel({ target: `${log} by ${target}`, workers: 1, seconds, repeat }),
     theorem: `the log is a run of ${target}`,
   };
 }

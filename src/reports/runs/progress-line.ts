@@ -10,10 +10,15 @@ import {
   roughDurationText,
 } from "../text/figures.ts";
 import { escapeUnprintable } from "../text/printable.ts";
-import type { ProgressRate } from "./progress-rate.ts";
+import type { ProgressRateEstimator } from "./progress-rate.ts";
 
 /** One line of at most `width` columns. The least important parts are dropped first. */
-export function progressLine(title: string, progress: Progress, pace: ProgressRate, width: number): string {
+export function progressLine(
+  title: string,
+  progress: Progress,
+  pace: ProgressRateEstimator,
+  width: number,
+): string {
   const left = pace.secondsLeft;
   // The parts in display order, each with its priority.
   const parts: [number, string][] = [
@@ -40,7 +45,7 @@ export function progressLine(title: string, progress: Progress, pace: ProgressRa
 }
 
 /** The progress as a sentence, for a log file. */
-export function progressSentence(title: string, progress: Progress, pace: ProgressRate): string {
+export function progressSentence(title: string, progress: Progress, pace: ProgressRateEstimator): string {
   const left = pace.secondsLeft;
   return [
     `${escapeUnprintable(title)}: ${countWithNoun(progress.states, "state")}`,

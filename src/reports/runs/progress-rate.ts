@@ -14,7 +14,7 @@ interface Sample {
   readonly expanded: number;
 }
 
-export class ProgressRate {
+export class ProgressRateEstimator {
   #samples: Sample[] = [];
   #depth = 0;
   /** The number of known states at the start of each of the last levels. It includes all states of that level. */

@@ -8,7 +8,7 @@ import {
   type Proof,
   type TranslationTest,
 } from "../../verdicts/judge/proof.ts";
-import { earlyEndText, type Run, type SearchLimitKind } from "../../verdicts/judge/run.ts";
+import { type Run, type SearchLimitKind, searchStopReasonText } from "../../verdicts/judge/run.ts";
 import { NO_COUNTEREXAMPLE_MESSAGE } from "../../verdicts/judge/vacuity.ts";
 import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
 import { escapeUnprintable, printableLines } from "../text/printable.ts";
@@ -90,7 +90,7 @@ export function proofReportLines(
   const cause =
     limit === null
       ? "the solver could neither prove these obligations nor find a counterexample at a small size:"
-      : `${earlyEndText(limit)}, so nothing is proved${open.length === 0 ? "" : "; still open:"}`;
+      : `${searchStopReasonText(limit)}, so nothing is proved${open.length === 0 ? "" : "; still open:"}`;
   return wrapped([
     cause,
     ...open

@@ -22,9 +22,9 @@ import {
 import {
   assumptionReferenceLines,
   briefCaveatLines,
-  budgetAfterLines,
   CAVEATS_REPORT_BUDGET,
-  PASS_REPORT_BUDGET,
+  PASSING_RUN_REPORT_BUDGET,
+  remainingReportBudget,
 } from "../caveats/brief-lines.ts";
 import { caveatsOf, nonAssumptionRemarks, propertyRemarks, untriedFaultLines } from "../caveats/caveats.ts";
 import { bytesText, compactNumberText, countWithNoun, durationText, formatCount } from "../text/figures.ts";
@@ -38,7 +38,7 @@ import { inferredConjunctLines } from "./inference-text.ts";
 import { knownViolationLines, nothingViolatedText } from "./known-text.ts";
 import { proofReportLines, proofScopeText, proofStatisticsText } from "./proof-text.ts";
 import { briefDeadValueAdvice, reductionLines, reductionsText } from "./reduction-lines.ts";
-import { sweepReportLines, sweepStatisticsText, sweepWithoutViolation } from "./sweep-text.ts";
+import { sweepReportLines, sweepStatisticsText, sweepSummaryUnlessViolated } from "./sweep-text.ts";
 
 /**
  * The word that heads a run's report. It refines the verdict: `failed` if an error left no verdict, `vacuous` if the run
@@ -76,7 +76,7 @@ export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doub
 
 /**
  * One run: a line with the verdict and the figures, then indented lines. Unless `isVerbose`, its assumptions are only named, and a
- * pass fits {@link PASS_REPORT_BUDGET}, or one line if `isQuiet`.
+ * pass fits {@link PASSING_RUN_REPORT_BUDGET}, or one line if `isQuiet`.
  */
 export function runReportText(run: Run, options: TextReportOptions): string {
   const { paint, width = Infinity, isVerbose = false, isQuiet = false } = options;
@@ -158,10 +158,11 @@ function caveatLines(
   return [
     ...untried,
     ...spellings,
-    ...briefCaveatLines(run, budgetAfterLines(PASS_REPORT_BUDGET, [...above, ...untried, ...spellings]), [
-      ...advice,
-      ...seen,
-    ]),
+    ...briefCaveatLines(
+      run,
+      remainingReportBudget(PASSING_RUN_REPORT_BUDGET, [...above, ...untried, ...spellings]),
+      [...advice, ...seen],
+    ),
   ];
 }
 
@@ -230,7 +231,7 @@ function figures(run: Run, isVerbose: boolean): string {
       time,
     ].join(", ");
   }
-  const sweep = sweepWithoutViolation(run);
+  const sweep = sweepSummaryUnlessViolated(run);
   if (sweep !== undefined && run.failure === null) return sweepStatisticsText(sweep);
   if (log !== undefined) return logStatisticsText(log, seconds);
   // A violation that the solver has found may be at other bounds than the search.

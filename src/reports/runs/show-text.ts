@@ -7,7 +7,7 @@ import { isPlainRunTrace, type TraceDocument } from "../../verdicts/trace/trace-
 import { countWithNoun } from "../text/figures.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import { quoteShellWord } from "../text/shell-word.ts";
-import { extractLossCheckCommand } from "../traces/loss-command.ts";
+import { extractDataLossCheckCommand } from "../traces/loss-command.ts";
 import { violationReasonLines } from "../traces/reason-lines.ts";
 import { withDisplayedReason } from "../traces/shown-reason.ts";
 import { hasStepSummaries, stepSummaryLines } from "../traces/step-lines.ts";
@@ -15,7 +15,7 @@ import { selectTraceStates, type TraceSelection } from "../traces/trace-selectio
 import {
   displayedStateLines,
   type TraceTextOptions,
-  violatingStep,
+  violatingStepNumber,
   violationAftermathLines,
 } from "../traces/trace-text.ts";
 import { configurationText } from "./run-text.ts";
@@ -40,7 +40,7 @@ export function showTraceText(stored: TraceDocument, options: ShowTraceOptions):
   const length = `after ${countWithNoun(trace.steps.length, "step")}`;
   const why =
     property.why ?? (isPlainRunTrace(document) ? "not violated by this run" : `a witness ${length}`);
-  const loss = extractLossCheckCommand({ ...property, why }, repeat);
+  const loss = extractDataLossCheckCommand({ ...property, why }, repeat);
   const lines = [
     `${what} ${paint.strong(escapeUnprintable(target))}${configurationText(document)}, ${length}`,
     ...violationReasonLines(loss.reason, options, property.verdict === "violated" ? "bad" : "good"),
@@ -66,7 +66,7 @@ export function showTraceText(stored: TraceDocument, options: ShowTraceOptions):
 function selectedLines(document: TraceDocument, options: TraceTextOptions & TraceSelection): string[] {
   const { property, trace } = document;
   const { isVerbose, isFull, only, from, to } = options;
-  const wrongAt = property.verdict === "violated" ? violatingStep(trace) : undefined;
+  const wrongAt = property.verdict === "violated" ? violatingStepNumber(trace) : undefined;
   // The first state has no summary, so an excerpt of nothing else shows its fields.
   const isBrief = !isVerbose && !isFull && only === undefined && to > 0 && hasStepSummaries(trace);
   const lines = isBrief

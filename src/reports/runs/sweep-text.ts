@@ -11,7 +11,7 @@ import { nothingViolatedText } from "./known-text.ts";
 const MAX_ROWS = 12;
 
 /** A sweep that has found a violation is reported as the check that shows it. Any other is reported by this summary. */
-export const sweepWithoutViolation = ({ sweep, verdict }: Run): SweepSummary | undefined =>
+export const sweepSummaryUnlessViolated = ({ sweep, verdict }: Run): SweepSummary | undefined =>
   verdict === "violated" ? undefined : sweep;
 
 const choicesFigure = ({ searched, recalled }: SweepSummary): string =>

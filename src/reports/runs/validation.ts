@@ -8,7 +8,7 @@ import {
   EXIT_VACUOUS,
   EXIT_VIOLATED,
 } from "../../verdicts/judge/exit-codes.ts";
-import type { EventRefusal, StateMismatchRefusal } from "../../verdicts/validate/refusals.ts";
+import type { LogEventRefusal, StateMismatchRefusal } from "../../verdicts/validate/refusals.ts";
 import type { Validation } from "../../verdicts/validate/validate.ts";
 import { countWithNoun, formatCount } from "../text/figures.ts";
 import type { TerminalStyler } from "../text/paint.ts";
@@ -117,7 +117,7 @@ function endLines(validation: Validation): string[] {
   return [...refusals.flatMap(eventLines), ending, ...advice];
 }
 
-function eventLines({ event, refusals }: EventRefusal): string[] {
+function eventLines({ event, refusals }: LogEventRefusal): string[] {
   const text = escapeUnprintable(
     withBigIntegers(event.value, (digits) => `\0${digits}`).replace(/"\\u0000(-?\d+)"/g, "$1"),
   );

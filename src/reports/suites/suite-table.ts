@@ -43,7 +43,7 @@ const titleOf = (run: Run): string => GROUPS.findLast(([, takes]) => takes(run))
 export const hasRunPassed = (run: Run): boolean => STATUS_COLOURS[runStatusOf(run)] === "good";
 
 /** Whether its row says all that a reader must know, so that the run needs no report of its own. */
-export function needsOnlyTableRow(run: Run): boolean {
+export function canOmitRunReport(run: Run): boolean {
   const status = runStatusOf(run);
   return (
     (status === "holds" || status === "refuted") && run.warnings === undefined && run.known === undefined

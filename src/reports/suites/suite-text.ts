@@ -9,7 +9,7 @@ import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import type { TextReportOptions } from "../text/text-options.ts";
 import { wrapText } from "../text/wrap.ts";
-import { hasRunPassed, needsOnlyTableRow, runStopCauseText, suiteTableLines } from "./suite-table.ts";
+import { canOmitRunReport, hasRunPassed, runStopCauseText, suiteTableLines } from "./suite-table.ts";
 
 /** Several runs that have ended. */
 export interface FinishedSuiteResults extends Pick<ResultsDocument, "runs" | "exitCode" | "composed"> {
@@ -33,7 +33,7 @@ export function suiteText(
   const results = [...(runs.length > 0 || more.length === 0 ? [tally(suite)] : []), ...more].join("; ");
   const result = exitCode === 0 ? results : `${results} (exit code ${exitCode})`;
   const lines = [
-    ...(runs.every(needsOnlyTableRow) && !isVerbose ? [] : [""]),
+    ...(runs.every(canOmitRunReport) && !isVerbose ? [] : [""]),
     ...suiteTableLines(runs, options, gated),
     ...wrapped(isVerbose ? composedInFull(composed) : composedBriefly(composed)),
     ...wrapped([result]).map(exitCode === 0 ? paint.good : paint.bad),

@@ -14,7 +14,7 @@ const SELECTING_FLAGS = ["--property", "--skip"];
  * Replaces the sentence of an explanation that names the property to check by a line with the whole command. If `repeat` is no
  * exhaustive check, the sentence stays and there is no such line.
  */
-export function extractLossCheckCommand<R extends ViolationReason>(
+export function extractDataLossCheckCommand<R extends ViolationReason>(
   reason: R,
   repeat: string,
 ): { reason: R; lines: string[] } {

@@ -1,9 +1,13 @@
 /** Selects the part of a trace to show: a range of steps, one field, and either whole states or changes. */
 
-import { fieldLine } from "../../modelling/schema/fields.ts";
+import { formatPrintedField } from "../../modelling/schema/fields.ts";
 import { loopMarkerLines } from "../../verdicts/trace/describe-loop.ts";
 import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
-import { type DocumentedState, type DocumentedStep, firstStateLabel } from "../../verdicts/trace/trace.ts";
+import {
+  type DocumentedStep,
+  firstStateLabel,
+  type StateWithDisplayDetails,
+} from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 import { type DisplayedTraceState, firstWrongStepAnnotation, stepChangeLines } from "./trace-text.ts";
 import { adoObjectLines, cacheTreeLines } from "./tree-text.ts";
@@ -30,7 +34,7 @@ export function selectTraceStates(
   const fields = new Map<string, string>();
   const states = [first, ...steps];
   const all = states.map((state, number): DisplayedTraceState & { readonly hasChange: boolean } => {
-    for (const field of state.fields) fields.set(field.path, fieldLine(field));
+    for (const field of state.fields) fields.set(field.path, formatPrintedField(field));
     const step = number === 0 ? undefined : (state as DocumentedStep);
     const changes = (step?.changes ?? first.chosen ?? []).filter(isIn);
     const told =
@@ -60,8 +64,8 @@ export function selectTraceStates(
 
 /** The lines of the abstract level: a tree, or the objects of a program that changed. */
 function abstractLines(
-  { tree, objects, view }: DocumentedState,
-  before: DocumentedState | undefined,
+  { tree, objects, view }: StateWithDisplayDetails,
+  before: StateWithDisplayDetails | undefined,
 ): readonly string[] | null {
   if (tree !== null) return cacheTreeLines(tree);
   if (objects === undefined) return view;

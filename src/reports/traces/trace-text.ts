@@ -62,7 +62,7 @@ export function traceLines(trace: Trace, options: TraceTextOptions, why?: string
   const { first, steps } = trace;
   const fairness = fairnessLines(trace).map(escapeUnprintable);
   if (!options.isVerbose && hasStepSummaries(trace))
-    return [...stepSummaryLines(trace, { wrongAt: violatingStep(trace) }, options), ...fairness];
+    return [...stepSummaryLines(trace, { wrongAt: violatingStepNumber(trace) }, options), ...fairness];
   const told = (number: number, fields: readonly string[]) => [...fields, ...loopMarkerLines(trace, number)];
   const start: DisplayedTraceState = {
     number: 0,
@@ -88,7 +88,7 @@ export function traceLines(trace: Trace, options: TraceTextOptions, why?: string
 }
 
 /** The step of a counterexample that violates the property. No single step of an endless run does. */
-export const violatingStep = ({ steps, loop }: Trace): number | undefined =>
+export const violatingStepNumber = ({ steps, loop }: Trace): number | undefined =>
   loop ? undefined : steps.length;
 
 /**

@@ -3,7 +3,7 @@
 import type { PropertyResult, Run } from "../../verdicts/judge/run.ts";
 import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
 import {
-  isBareSignature,
+  isPropertyOnlySignature,
   namesNeededByViolation,
   type ViolationSignature,
 } from "../../verdicts/triage/signature.ts";
@@ -13,7 +13,7 @@ import type { TerminalStyler } from "../text/paint.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import { quoteShellWord } from "../text/shell-word.ts";
 import type { TextReportOptions } from "../text/text-options.ts";
-import { extractLossCheckCommand } from "./loss-command.ts";
+import { extractDataLossCheckCommand } from "./loss-command.ts";
 import { violationReasonLines } from "./reason-lines.ts";
 import { traceLines, violationAftermathLines } from "./trace-text.ts";
 
@@ -52,7 +52,8 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
 /** What sets a violation apart from the others, unless its reason says that. */
 export function violationSignatureLines(signature: ViolationSignature): string[] {
   const { at } = signature;
-  if (isBareSignature(signature)) return ["seen only behind another violation, from which it may follow"];
+  if (isPropertyOnlySignature(signature))
+    return ["seen only behind another violation, from which it may follow"];
   const needs = namesNeededByViolation(signature);
   return needs.length === 0
     ? []
@@ -70,7 +71,7 @@ export function violationLines(run: Run, options: TextReportOptions): string[] {
     const { name, title = name, kind, why, trace, missingSteps, notes = [] } = violation;
     const { sentence, sequel } = splitViolationReason(name, why ?? "");
     const broken = kind === "refines" ? escapeUnprintable(sentence) : undefined;
-    const loss = extractLossCheckCommand(violation, violation.repeat ?? run.repeat);
+    const loss = extractDataLossCheckCommand(violation, violation.repeat ?? run.repeat);
     return [
       ...violationReasonLines(loss.reason, options),
       ...(trace === null ? [] : traceLines(trace, options, broken).map((line) => `  ${line}`)),

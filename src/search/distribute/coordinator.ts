@@ -11,8 +11,8 @@
 import { type Instance, internedTypes, propertiesNamed } from "../../modelling/model/instance.ts";
 import { isLivenessProperty } from "../../modelling/model/property.ts";
 import { mergeAccessPatterns, sumEventCounts, sumTransitionCounts } from "../explore/breadth-first/report.ts";
-import type { Exploration, ExploreOptions, SearchEnding } from "../explore/explore.ts";
-import { leastFindings } from "../explore/properties/finding.ts";
+import type { Exploration, ExploreOptions, SearchEndReason } from "../explore/explore.ts";
+import { shallowestFindingPerProperty } from "../explore/properties/finding.ts";
 import { gatherPathsFromPartitions } from "./gather-paths.ts";
 import type {
   CoordinatorCommand,
@@ -77,7 +77,7 @@ export async function coordinateSearch(
 async function leadLevels(
   reports: PartitionReportCollector,
   options: CoordinatorOptions,
-): Promise<SearchEnding> {
+): Promise<SearchEndReason> {
   const { signal, checkpoints, maxStates = Infinity } = options;
   const hasTooMany = (): boolean => reports.progress.states > maxStates;
   const ask = <Kind extends PartitionReport["kind"]>(order: CoordinatorCommand | undefined, kind: Kind) =>
@@ -108,7 +108,7 @@ async function leadLevels(
 function endingAfter(
   level: readonly LevelFinishedReport[],
   { maxStates = Infinity, maxDepth = Infinity, pastViolations }: CoordinatorOptions,
-): SearchEnding | undefined {
+): SearchEndReason | undefined {
   if (!pastViolations && level.some(({ isViolated }) => isViolated)) return "violation";
   if (!level.some(({ hasNewStates }) => hasNewStates)) return "complete";
   if (sumField(level, "states") > maxStates) return "states";
@@ -116,19 +116,19 @@ function endingAfter(
 }
 
 /** The endings that a partition can reach without an order, the most serious first. */
-const UNORDERED: readonly SearchEnding[] = ["fault", "memory", "depth"];
+const UNORDERED: readonly SearchEndReason[] = ["fault", "memory", "depth"];
 
 function uniteOutcomes(
   instance: Instance,
   all: readonly PartitionFindings[],
-  ordered: SearchEnding,
+  ordered: SearchEndReason,
 ): PartitionFindings {
   const [fault] = all.flatMap(({ fault }) => fault ?? []).sort((a, b) => a.depth - b.depth);
   // Endless code has no depth, and rebuilding paths would run it again.
   const least = (kind: "violations" | "witnesses") =>
     fault !== undefined && fault.depth < 0
       ? []
-      : leastFindings(
+      : shallowestFindingPerProperty(
           instance,
           all.flatMap((one) => one[kind]),
         );

@@ -10,7 +10,7 @@ import {
   type PartitionRouterSetup,
   PartitionTrafficIndex,
 } from "../explore/kernel/partition-router.ts";
-import { sharedWords } from "../explore/steps/words.ts";
+import { allocateSharedWords } from "../explore/steps/words.ts";
 
 /** Pieces that may wait for each worker; the rest stays in the inbox, which slows the senders down. */
 const MAX_WAITING = 8;
@@ -19,7 +19,7 @@ export class PartitionNetworkGateway {
   /** One for each worker. */
   readonly routers: readonly PartitionRouterSetup[];
   readonly #channels: readonly MessageChannel[];
-  readonly #traffic = sharedWords(PartitionTrafficIndex.length);
+  readonly #traffic = allocateSharedWords(PartitionTrafficIndex.length);
   #sent = 0;
   #isClosed = false;
   #sleepers: (() => void)[] = [];

@@ -4,7 +4,7 @@
  */
 
 import { compareStates, type Instance } from "../../modelling/model/instance.ts";
-import { reserveMemory, type SearchMemory, STATES_PER_BLOCK } from "../explore/kernel/search-memory.ts";
+import { reserveSearchMemory, type SearchMemory, STATES_PER_BLOCK } from "../explore/kernel/search-memory.ts";
 import type { PartitionFindings } from "./messages.ts";
 
 /** Predecessors of `targets` at a depth, each with the position of its target; `undefined` if time is up. */
@@ -48,5 +48,5 @@ function memoryOf(instance: Instance, levels: readonly (readonly Int32Array[])[]
       fill[Math.floor(index / STATES_PER_BLOCK)]!++;
     }
   }
-  return { ...reserveMemory(instance, 0, 1), kept: words, tuples: [], levels: starts, fill, arena };
+  return { ...reserveSearchMemory(instance, 0, 1), kept: words, tuples: [], levels: starts, fill, arena };
 }

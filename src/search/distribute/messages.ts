@@ -10,16 +10,16 @@
  */
 
 import type { AccessPatterns } from "../../modelling/schema/drafts/replaced-parts.ts";
-import type { Exploration, Progress, SearchEnding } from "../explore/explore.ts";
+import type { Exploration, Progress, SearchEndReason } from "../explore/explore.ts";
 
 export type CoordinatorCommand =
   | { readonly kind: "advance"; readonly stateMask: Int32Array }
   | { readonly kind: "settle" }
   | { readonly kind: "save" }
-  | { readonly kind: "stop"; readonly ending: SearchEnding }
+  | { readonly kind: "stop"; readonly ending: SearchEndReason }
   | { readonly kind: "retrace"; readonly depth: number; readonly targets: readonly Int32Array[] };
 
-export interface StatesMessage {
+export interface StateBatchMessage {
   readonly kind: "piece";
   readonly piece: Int32Array;
 }
@@ -65,9 +65,9 @@ export interface ReceivedPartitionReport {
 /** A partition's end of the network. Each machine has one inbox, which keeps the order in which messages arrive. */
 export interface PartitionLink {
   /** Resolves when the piece is in the inbox of partition `to`, and that inbox has room for more. */
-  send(to: number, piece: StatesMessage): Promise<void>;
+  send(to: number, piece: StateBatchMessage): Promise<void>;
   report(report: PartitionReport): Promise<void>;
-  receive(): Promise<CoordinatorCommand | StatesMessage>;
+  receive(): Promise<CoordinatorCommand | StateBatchMessage>;
 }
 
 /** The coordinator's end. */

@@ -4,8 +4,8 @@
  */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { Snapshot } from "../explore/checkpoints/snapshot.ts";
-import { exploreOnce, type ParallelOptions } from "../explore/explore.ts";
+import type { SearchSnapshot } from "../explore/checkpoints/snapshot.ts";
+import { type ParallelOptions, runSearchAttempt } from "../explore/explore.ts";
 import type { PartitionId } from "../explore/kernel/partition-router.ts";
 import {
   countStates,
@@ -18,7 +18,12 @@ import type { RunningSearch } from "../explore/options.ts";
 import { BackwardPathFinder } from "../explore/paths/backward-path-finder.ts";
 import { runUntilAborted, waitForAbort } from "../explore/paths/interruptible.ts";
 import { PartitionNetworkGateway } from "./gateway.ts";
-import type { CoordinatorCommand, LevelFinishedReport, PartitionLink, StatesMessage } from "./messages.ts";
+import type {
+  CoordinatorCommand,
+  LevelFinishedReport,
+  PartitionLink,
+  StateBatchMessage,
+} from "./messages.ts";
 
 type SearchOption = "workers" | "reference" | "properties" | "groups" | "maxBytes" | "stepSeconds" | "resume";
 
@@ -26,7 +31,7 @@ export interface PartitionOptions extends Pick<ParallelOptions, SearchOption> {
   readonly partitionId: PartitionId;
   readonly link: PartitionLink;
   /** Writes a checkpoint, if the search has any. */
-  readonly keep?: (snapshot: Snapshot) => Promise<unknown>;
+  readonly keep?: (snapshot: SearchSnapshot) => Promise<unknown>;
   /** Its abort makes this machine leave without telling the coordinator. */
   readonly signal: AbortSignal;
 }
@@ -62,7 +67,7 @@ class Partition {
 
   async #search(): Promise<void> {
     const { partitionId: _, link, keep, signal, ...options } = this.#options;
-    const explored = await exploreOnce(this.#instance, {
+    const explored = await runSearchAttempt(this.#instance, {
       ...options,
       signal: AbortSignal.any([signal, this.#cut.signal]),
       onProgress: (progress) => void this.#guard(link.report({ kind: "progress", progress })),
@@ -86,7 +91,7 @@ class Partition {
     while (!signal.aborted) await this.#follow(await link.receive(), search);
   }
 
-  async #follow(message: CoordinatorCommand | StatesMessage, search: RunningSearch): Promise<void> {
+  async #follow(message: CoordinatorCommand | StateBatchMessage, search: RunningSearch): Promise<void> {
     const { link, signal } = this.#options;
     const gateway = this.#gateway;
     switch (message.kind) {

@@ -16,22 +16,22 @@ import { runWithPatchedBuiltIns } from "../../modelling/model/audit/audit.ts";
 import { warnOfUnknownProperties } from "../../modelling/model/chosen-properties.ts";
 import { type Instance, internedTypes } from "../../modelling/model/instance.ts";
 import type { Progress } from "./breadth-first/progress.ts";
-import { mergeReports, type SearchReport, splitEventCounts } from "./breadth-first/report.ts";
-import { Search } from "./breadth-first/search.ts";
+import { mergeSearchReports, type SearchReport, splitEventCounts } from "./breadth-first/report.ts";
+import { SearchWorker } from "./breadth-first/search.ts";
 import type { SharedSearchOptions } from "./breadth-first/search-options.ts";
-import { type Snapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
+import { type SearchSnapshot, takeSnapshot } from "./checkpoints/snapshot.ts";
 import { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
 import { type DeadValues, reviseDeadValueRules } from "./dead/rules.ts";
 import { stateBitLayoutOf } from "./dead/state-map.ts";
 import { SPECULATIVE_RUN_MILLISECONDS } from "./dead/watched-call.ts";
 import {
-  bytesUsed,
   countStates,
   hasNextLevel,
-  reserveMemory,
+  reserveSearchMemory,
   SearchControlIndex,
   type SearchMemory,
   StopReason,
+  searchMemoryBytesUsed,
   stopSearch,
 } from "./kernel/search-memory.ts";
 import type { ExploreHereOptions, ExploreOptions, ParallelOptions } from "./options.ts";
@@ -39,7 +39,7 @@ import { type Interruptible, runToCompletion } from "./paths/interruptible.ts";
 import type { Finding } from "./properties/finding.ts";
 import type { IndependenceObservations } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
-import { SEARCH_POLLS_PER_SECOND, SearchWatch } from "./search-watch.ts";
+import { RunningSearchMonitor, SEARCH_POLLS_PER_SECOND } from "./search-watch.ts";
 import type { ModelError } from "./steps/model-error.ts";
 import { TimedOut } from "./steps/within-time.ts";
 import { DeadValueHangWatch } from "./threads/dead-value-hang-watch.ts";
@@ -50,7 +50,7 @@ import { WorkerGroup } from "./threads/worker-group.ts";
 export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
 
 /** Why a search ended: it saw everything, or the reason it did not. */
-export type SearchEnding =
+export type SearchEndReason =
   | "complete"
   | "violation"
   | "states"
@@ -61,11 +61,11 @@ export type SearchEnding =
   | "fault";
 
 /** Endings that leave nothing to resume. */
-const FINISHED: readonly SearchEnding[] = ["complete", "violation", "fault"];
+const FINISHED: readonly SearchEndReason[] = ["complete", "violation", "fault"];
 
 /** The result of a search, before its traces are rebuilt. */
 export interface Exploration {
-  readonly ending: SearchEnding;
+  readonly ending: SearchEndReason;
   /** Threads that took part. */
   readonly workers: number;
   readonly states: number;
@@ -91,7 +91,7 @@ export interface Exploration {
   /** The states seen, for rebuilding traces. */
   readonly memory: SearchMemory;
   /** Set if the search is resumable and a limit or an interrupt stopped it. */
-  readonly snapshot: Snapshot | undefined;
+  readonly snapshot: SearchSnapshot | undefined;
   /** The ids that were treated as interchangeable. */
   readonly groups: readonly IdGroup[];
   /** The rules by which dead values were reset, if that reduction was on. They were proved in every expanded state. */
@@ -133,10 +133,17 @@ export function* exploreInterruptibly(
   let earlierStates = 0;
   for (let attempt = options, patience = SPECULATIVE_RUN_MILLISECONDS; ; ) {
     const setting = prepareSearch(instance, attempt, 1);
-    const search = new Search(instance, { ...setting, worker: 0, until, isSpent, auditWork, isTrusting });
+    const search = new SearchWorker(instance, {
+      ...setting,
+      worker: 0,
+      until,
+      isSpent,
+      auditWork,
+      isTrusting,
+    });
     let found: SearchReport;
     try {
-      found = mergeReports(instance, [
+      found = mergeSearchReports(instance, [
         yield* search.runInSlices(setting.dead?.rules.length ? patience : Infinity),
       ]);
     } catch (error) {
@@ -146,9 +153,10 @@ export function* exploreInterruptibly(
       patience *= blamed === undefined ? 8 : 1;
       earlierStates = Math.max(earlierStates, countStates(setting.memory));
       if (blamed === undefined) continue;
-      found = { ...mergeReports(instance, []), ...blamed };
+      found = { ...mergeSearchReports(instance, []), ...blamed };
     }
-    if (!mustRestart(setting)) return noteEarlierAttempt(summarize(instance, setting, found), earlierStates);
+    if (!mustRestart(setting))
+      return withEarlierAttemptStateCount(summarize(instance, setting, found), earlierStates);
     earlierStates = Math.max(earlierStates, countStates(setting.memory));
     attempt = { ...options, ...revisedReductions(instance, setting, found) };
   }
@@ -160,8 +168,8 @@ export function* exploreInterruptibly(
  */
 export async function exploreParallel(instance: Instance, options: ParallelOptions): Promise<Exploration> {
   for (let attempt = options, earlierStates = 0; ; ) {
-    const explored = await exploreOnce(instance, attempt);
-    if ("ending" in explored) return noteEarlierAttempt(explored, earlierStates);
+    const explored = await runSearchAttempt(instance, attempt);
+    if ("ending" in explored) return withEarlierAttemptStateCount(explored, earlierStates);
     earlierStates = Math.max(earlierStates, explored.states);
     Object.assign(instance.accessPatterns, explored.accessPatterns);
     // A restart does not resume the snapshot: its states rest on the guess that was wrong, and it may have been overwritten since.
@@ -171,12 +179,12 @@ export async function exploreParallel(instance: Instance, options: ParallelOptio
 }
 
 /** Notes in an exploration that an earlier attempt has reached so many states. */
-export function noteEarlierAttempt(exploration: Exploration, states: number): Exploration {
+export function withEarlierAttemptStateCount(exploration: Exploration, states: number): Exploration {
   return states > (exploration.earlierStates ?? 0) ? { ...exploration, earlierStates: states } : exploration;
 }
 
 /** Makes one attempt at a search. If it must restart, the result is a report with what the next attempt needs to know. */
-export async function exploreOnce(
+export async function runSearchAttempt(
   instance: Instance,
   options: ParallelOptions,
 ): Promise<Exploration | (SearchReport & RevisedReductions & Pick<Exploration, "states">)> {
@@ -205,7 +213,7 @@ export async function exploreOnce(
     routers: partition?.routers,
   });
   const uniteReports = (reports: readonly SearchReport[]): SearchReport =>
-    mergeReports(instance, [...before, ...reports]);
+    mergeSearchReports(instance, [...before, ...reports]);
   const schedule =
     snapshots &&
     new SnapshotSchedule(snapshots, workerGroup, SEARCH_POLLS_PER_SECOND, (found) =>
@@ -221,7 +229,13 @@ export async function exploreOnce(
         }),
       ),
   });
-  const watch = new SearchWatch(instance, options, { setting, task, workerGroup, schedule, earlier });
+  const watch = new RunningSearchMonitor(instance, options, {
+    setting,
+    task,
+    workerGroup,
+    schedule,
+    earlier,
+  });
   try {
     const ended = await watch.during(workerGroup.run());
     if (ended === "given up") {
@@ -247,7 +261,7 @@ export async function exploreOnce(
     );
   } finally {
     await watch.end();
-    await workerGroup.end(bytesUsed(memory, internedTypes(instance)));
+    await workerGroup.end(searchMemoryBytesUsed(memory, internedTypes(instance)));
     await schedule?.done();
   }
 }
@@ -295,7 +309,7 @@ function prepareSearch(instance: Instance, options: ExploreOptions, workers: num
   return {
     limits: { maxStates, maxDepth, maxBytes, pastViolations },
     properties,
-    memory: reserveMemory({ ...instance, resetsDead: dead !== undefined }, maxBytes, workers, onDisk),
+    memory: reserveSearchMemory({ ...instance, resetsDead: dead !== undefined }, maxBytes, workers, onDisk),
     groups,
     dead,
     order,
@@ -306,7 +320,7 @@ function summarize(
   instance: Instance,
   { memory, properties, groups, dead, order }: SharedSearchOptions,
   found: SearchReport,
-  snapshot?: Snapshot,
+  snapshot?: SearchSnapshot,
 ): Exploration {
   const { control } = memory;
   const { fault, findings } = found;
@@ -319,7 +333,7 @@ function summarize(
     states: countStates(memory),
     transitions: fired.reduce((sum, count) => sum + count, 0),
     depth: control[SearchControlIndex.depth]! + (hasNextLevel(memory) ? 1 : 0),
-    bytes: bytesUsed(memory, internedTypes(instance)),
+    bytes: searchMemoryBytesUsed(memory, internedTypes(instance)),
     fired,
     ...findings,
     ...splitEventCounts(instance, properties, { fired, events: findings.events }),
@@ -332,7 +346,7 @@ function summarize(
   };
 }
 
-function endingOf(control: Int32Array): SearchEnding {
+function endingOf(control: Int32Array): SearchEndReason {
   const [ending] = Object.entries(StopReason).find(([, code]) => code === control[SearchControlIndex.stop])!;
-  return ending as SearchEnding;
+  return ending as SearchEndReason;
 }

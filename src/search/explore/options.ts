@@ -2,10 +2,10 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { ModelReference } from "../../modelling/model/load.ts";
-import type { Limits } from "./breadth-first/limits.ts";
+import type { SearchLimits } from "./breadth-first/limits.ts";
 import type { Progress } from "./breadth-first/progress.ts";
 import type { SearchReport } from "./breadth-first/report.ts";
-import type { Snapshot, SnapshotOptions } from "./checkpoints/snapshot.ts";
+import type { SearchSnapshot, SnapshotOptions } from "./checkpoints/snapshot.ts";
 import type { DeadValues } from "./dead/rules.ts";
 import type { PartitionRouterSetup } from "./kernel/partition-router.ts";
 import type { SearchMemory } from "./kernel/search-memory.ts";
@@ -15,14 +15,14 @@ import type { IdGroup } from "./reduce/symmetry.ts";
 import type { SpareThreads } from "./threads/spare-threads.ts";
 
 /** What to search, and how. */
-export interface ExploreOptions extends Partial<Limits> {
+export interface ExploreOptions extends Partial<SearchLimits> {
   /** Names of the properties to check; the model's default properties unless given. */
   readonly properties?: readonly string[];
   /** Interchangeable ids for symmetry reduction, as `findSymmetry` returns them; none unless given. */
   readonly groups?: readonly IdGroup[];
   /** The rules for dead-value reduction, as `findDeadValues` returns them. */
   readonly dead?: DeadValues | undefined;
-  /** The dependence between steps for partial-order reduction, as `findIndependence` returns it. */
+  /** The dependence between steps for partial-order reduction, as `observeStepIndependence` returns it. */
   readonly order?: IndependenceObservations | undefined;
   /** A file for the states; memory then holds only the latest of them. */
   readonly disk?: SpillFileOptions | undefined;
@@ -75,5 +75,5 @@ export interface ParallelOptions extends ExploreOptions {
 export interface RunningSearch {
   readonly memory: SearchMemory;
   /** Pauses the workers for a snapshot. It never resolves if the search ends instead. */
-  snapshot(): Promise<Snapshot>;
+  snapshot(): Promise<SearchSnapshot>;
 }

@@ -10,8 +10,8 @@ import { type Always, isWitness, type Property } from "../../modelling/model/pro
 import { explore } from "./explore.ts";
 import { type IndependenceObservations, StubbornSteps } from "./reduce/stubborn.ts";
 import type { IdGroup } from "./reduce/symmetry.ts";
-import { EnabledSteps } from "./steps/enabled-steps.ts";
-import { PackedView } from "./steps/packed-view.ts";
+import { EnabledStepEnumerator } from "./steps/enabled-steps.ts";
+import { PackedStateView } from "./steps/packed-view.ts";
 import { packedInitialStatesOrNone, sampleStates, successorsUnlessThrown } from "./steps/sample.ts";
 
 /** How many states are sampled. */
@@ -42,7 +42,7 @@ export class NoOrder extends Error {
  * Observes how the steps of a model depend on each other, for a search with these properties and interchangeable ids.
  * @throws NoOrder if a property is about steps, terminal states or liveness, or is wrongly declared stable.
  */
-export function findIndependence(
+export function observeStepIndependence(
   instance: Instance,
   properties: readonly string[] = instance.defaultProperties,
   groups: readonly IdGroup[] = [],
@@ -57,7 +57,7 @@ export function findIndependence(
     if (sort !== undefined)
       throw new NoOrder(`${refusal} with ${name}, ${sort}; choose other properties with --property`);
   }
-  const steps = new EnabledSteps(instance);
+  const steps = new EnabledStepEnumerator(instance);
   const first = packedInitialStatesOrNone(instance);
   const states = [
     ...first.filter((state) => successorsUnlessThrown(steps, state)),
@@ -74,7 +74,7 @@ export function findIndependence(
         `${refusal}, as some action does something else when it is run again; make its body a function of the state and its parameters`,
       );
   }
-  const view = new PackedView(instance);
+  const view = new PackedStateView(instance);
   for (const [name, property] of checked) {
     if (isStable(property)) requireStable(instance, name, property, { states, steps, order: stubborn.order });
     else for (const state of states) look(property, view, state);
@@ -103,7 +103,7 @@ function isStable(property: Property<unknown>): property is Always<unknown> {
 }
 
 /** Evaluates a property on a state, so that the view records its reads. The search will report any exception. */
-function look(property: Property<unknown>, view: PackedView, state: Int32Array): void {
+function look(property: Property<unknown>, view: PackedStateView, state: Int32Array): void {
   view.words.set(state);
   try {
     if (property.kind === "always")
@@ -126,9 +126,9 @@ function requireStable(
     states,
     steps,
     order,
-  }: { states: readonly Int32Array[]; steps: EnabledSteps; order: IndependenceObservations },
+  }: { states: readonly Int32Array[]; steps: EnabledStepEnumerator; order: IndependenceObservations },
 ): void {
-  const view = new PackedView(instance);
+  const view = new PackedStateView(instance);
   const { growing } = new StubbornSteps(instance, order);
   /** An exception counts as a violation only in a reachable state, since anything can be wrong in a merged one. */
   const isViolated = (state: Int32Array, part: number, isReal: boolean): boolean => {

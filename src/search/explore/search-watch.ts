@@ -1,12 +1,12 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import { setWorkersPaused } from "./breadth-first/barrier.ts";
 import { FieldGrowthWatch } from "./breadth-first/growing-field.ts";
-import { progressOf } from "./breadth-first/progress.ts";
+import { searchProgressOf } from "./breadth-first/progress.ts";
 import type { SearchReport } from "./breadth-first/report.ts";
 import type { SharedSearchOptions } from "./breadth-first/search-options.ts";
 import type { SnapshotSchedule } from "./checkpoints/snapshot-schedule.ts";
 import { SPECULATIVE_RUN_MILLISECONDS } from "./dead/watched-call.ts";
-import { readState } from "./kernel/read-state.ts";
+import { readStoredState } from "./kernel/read-state.ts";
 import {
   SearchControlIndex,
   type SearchMemory,
@@ -37,7 +37,7 @@ interface WatchedSearch {
   readonly earlier: SearchReport | undefined;
 }
 
-export class SearchWatch {
+export class RunningSearchMonitor {
   readonly #instance: Instance;
   readonly #options: ParallelOptions;
   readonly #search: WatchedSearch;
@@ -107,7 +107,7 @@ export class SearchWatch {
     const { setting, schedule, earlier } = this.#search;
     const { memory, dead } = setting;
     onProgress?.({
-      ...progressOf(this.#instance, memory, earlier, this.#growth.look()),
+      ...searchProgressOf(this.#instance, memory, earlier, this.#growth.look()),
       restarts: dead?.restarts,
     });
     setWorkersPaused(memory, !signal?.aborted && this.#options.isHeld?.() === true);
@@ -123,7 +123,7 @@ export class SearchWatch {
 
 function stateAt(memory: SearchMemory, index: number): Int32Array {
   try {
-    return readState(memory, index);
+    return readStoredState(memory, index);
   } catch {
     // The file of states cannot be read. The worker will report that; a timer that throws would end the process.
     return new Int32Array(memory.words);

@@ -13,14 +13,14 @@ import type { LivenessProperty } from "../../modelling/model/property.ts";
 import type { Exploration } from "../explore/explore.ts";
 import { ShortestPathBuilder } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
-import { FairComponents, SccStateMark } from "./fair-components.ts";
+import { FairSccFinder, SccStateMark } from "./fair-components.ts";
 import { FairCycleBuilder, type GraphStep } from "./fair-loop.ts";
 import { provesLivenessInOnePass } from "./forward-pass.ts";
 import { type Lasso, replayLasso } from "./lasso.ts";
 import { ShortestLassoStemSearch } from "./shortest-stem.ts";
-import { graphOf } from "./state-graph.ts";
+import { stateGraphOf } from "./state-graph.ts";
 import { BoundExhaustionCheck } from "./used-up-bounds.ts";
-import { violationPatternOf } from "./violation-pattern.ts";
+import { livenessViolationPatternOf } from "./violation-pattern.ts";
 
 /** An inconclusive result: every violating run stops or loops only because a bound is used up. */
 export interface CutOffByBound {
@@ -62,8 +62,8 @@ export function* isLeadsToTriggerReachable(
   { memory }: Pick<Searched, "memory">,
   property: LivenessProperty<unknown>,
 ): Interruptible<boolean> {
-  const graph = graphOf(instance, memory);
-  const { isStart } = violationPatternOf(instance, property);
+  const graph = stateGraphOf(instance, memory);
+  const { isStart } = livenessViolationPatternOf(instance, property);
   let looked = 0;
   for (const index of graph.indices()) {
     if (isStart(graph.look(index))) return true;
@@ -82,10 +82,10 @@ function* searchRuns(
   property: LivenessProperty<unknown>,
   isCutOff?: (state: Int32Array) => boolean,
 ): Interruptible<Lasso | undefined> {
-  const graph = graphOf(instance, searched.memory);
-  const pattern = violationPatternOf(instance, property);
+  const graph = stateGraphOf(instance, searched.memory);
+  const pattern = livenessViolationPatternOf(instance, property);
   if (yield* provesLivenessInOnePass(graph, pattern)) return undefined;
-  const components = new FairComponents(graph, pattern, isCutOff);
+  const components = new FairSccFinder(graph, pattern, isCutOff);
   yield* components.search();
   const { found, marks } = components;
   if (found.size === 0) return undefined;

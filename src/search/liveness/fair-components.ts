@@ -11,7 +11,7 @@ import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { SccFairnessStack } from "./fairness-rows.ts";
 import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
-import type { ViolationPattern } from "./violation-pattern.ts";
+import type { LivenessViolationPattern } from "./violation-pattern.ts";
 
 /** The classification of a state. While its component is open, its mark is its position on the stack, from 1. */
 export const SccStateMark = {
@@ -37,13 +37,13 @@ const NO_LOOP = { weak: true, strong: undefined };
 /** How many states are expanded between two chances to interrupt the search. */
 const SLICE = 256;
 
-export class FairComponents {
+export class FairSccFinder {
   /** The {@link SccStateMark} of each state, by index. */
   readonly marks: Int32Array;
   /** The marks given to states in which a violating run can stay. */
   readonly found = new Set<number>();
   readonly #graph: StateGraph;
-  readonly #pattern: ViolationPattern;
+  readonly #pattern: LivenessViolationPattern;
   readonly #rows: SccFairnessStack;
   readonly #enabled: Int32Array;
   /** Whether a bound disables actions in a state, so that its enabled set is unreliable. */
@@ -61,7 +61,11 @@ export class FairComponents {
   #nextComponent: number = SccStateMark.component;
   #expanded = 0;
 
-  constructor(graph: StateGraph, pattern: ViolationPattern, isCutOff?: (state: Int32Array) => boolean) {
+  constructor(
+    graph: StateGraph,
+    pattern: LivenessViolationPattern,
+    isCutOff?: (state: Int32Array) => boolean,
+  ) {
     this.#graph = graph;
     this.#pattern = pattern;
     this.#isCutOff = isCutOff;

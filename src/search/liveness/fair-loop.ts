@@ -3,7 +3,7 @@
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
-import type { ViolationPattern } from "./violation-pattern.ts";
+import type { LivenessViolationPattern } from "./violation-pattern.ts";
 
 /** A step to a state, with the constraint it meets. */
 export interface GraphStep {
@@ -19,7 +19,7 @@ const SLICE = 256;
  */
 export class FairCycleBuilder {
   readonly #graph: StateGraph;
-  readonly #pattern: ViolationPattern;
+  readonly #pattern: LivenessViolationPattern;
   readonly #marks: Int32Array;
   /** Unmet constraints: weak ones that were enabled in every state so far, and strong ones that were enabled in some. */
   #weak = new Set<number>();
@@ -30,7 +30,7 @@ export class FairCycleBuilder {
   readonly #cameFrom: Int32Array;
   readonly #cameBy: Int32Array;
 
-  constructor(graph: StateGraph, pattern: ViolationPattern, marks: Int32Array) {
+  constructor(graph: StateGraph, pattern: LivenessViolationPattern, marks: Int32Array) {
     this.#graph = graph;
     this.#pattern = pattern;
     this.#marks = marks;

@@ -5,7 +5,7 @@
 
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { StateGraph } from "./state-graph.ts";
-import type { ViolationPattern } from "./violation-pattern.ts";
+import type { LivenessViolationPattern } from "./violation-pattern.ts";
 
 /** How many states are expanded between two chances to interrupt the pass. */
 const SLICE = 256;
@@ -13,7 +13,7 @@ const SLICE = 256;
 /** Whether the pass proves the property: no step of a violating run leads back, and no such run can stutter. */
 export function* provesLivenessInOnePass(
   graph: StateGraph,
-  pattern: ViolationPattern,
+  pattern: LivenessViolationPattern,
 ): Interruptible<boolean> {
   const { starts, isStart, isInside, isAccepting } = pattern;
   const reached = new Uint8Array(graph.size);

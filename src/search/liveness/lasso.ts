@@ -11,14 +11,18 @@ import {
   plainDraftOf,
   enabledSteps as stepsIn,
 } from "../../modelling/model/plain.ts";
-import { type Answer, isPassingAnswer, type LivenessProperty } from "../../modelling/model/property.ts";
-import { Disagreement, type Path } from "../explore/paths/find-paths.ts";
+import {
+  type Answer,
+  isPassingPropertyResult,
+  type LivenessProperty,
+} from "../../modelling/model/property.ts";
+import { Disagreement, type PlainDataPath } from "../explore/paths/find-paths.ts";
 import type { Interruptible } from "../explore/paths/interruptible.ts";
 import type { FairnessConstraints } from "./fairness.ts";
 
 export interface Lasso {
   /** The stem, followed by one round of the loop. */
-  readonly path: Path;
+  readonly path: PlainDataPath;
   /** The length of the loop; 0 if the run stutters in its last state. */
   readonly loopSteps: number;
   /** The label of a step, other than a fault, that could change the last state. */
@@ -38,7 +42,7 @@ export interface MetConstraint {
 
 /** A lasso as the graph search finds it: a path on plain data, continued by packed states. */
 interface Packed {
-  readonly path: Path;
+  readonly path: PlainDataPath;
   readonly steps: readonly {
     readonly state: Int32Array;
     /** The constraint that the step must meet; −1 for none, `undefined` if any step to the state will do. */
@@ -83,7 +87,7 @@ export function checkLasso(
   instance: Instance,
   constraints: FairnessConstraints,
   property: LivenessProperty<unknown>,
-  path: Path,
+  path: PlainDataPath,
   loopSteps: number,
 ): Lasso | string {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
@@ -122,15 +126,15 @@ function failure(
 ): Answer | undefined {
   const draft = (state: object): unknown => plainDraftOf(instance, { state });
   const wrong = (some: readonly object[]): Answer[] =>
-    some.map((state) => property.test(draft(state))).filter((answer) => !isPassingAnswer(answer));
+    some.map((state) => property.test(draft(state))).filter((answer) => !isPassingPropertyResult(answer));
   const answers = wrong(loop);
   const told = answers.find((answer) => typeof answer === "string" && answer !== "") ?? false;
   if (property.kind === "stable") return answers.length > 0 ? told : undefined;
   if (answers.length < loop.length) return undefined;
   if (property.kind === "infinitelyOften") return told;
   if (property.kind === "eventually") return wrong(states).length === states.length ? told : undefined;
-  const last = states.findLastIndex((state) => isPassingAnswer(property.test(draft(state))));
-  return states.slice(last + 1).some((state) => isPassingAnswer(property.from(draft(state))))
+  const last = states.findLastIndex((state) => isPassingPropertyResult(property.test(draft(state))));
+  return states.slice(last + 1).some((state) => isPassingPropertyResult(property.from(draft(state))))
     ? told
     : undefined;
 }

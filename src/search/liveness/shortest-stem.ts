@@ -5,7 +5,7 @@ import type { Interruptible } from "../explore/paths/interruptible.ts";
 import { SccStateMark } from "./fair-components.ts";
 import { IntStack } from "./int-stack.ts";
 import type { StateGraph } from "./state-graph.ts";
-import type { ViolationPattern } from "./violation-pattern.ts";
+import type { LivenessViolationPattern } from "./violation-pattern.ts";
 
 /** The marks of all states, and the marks at which the stem may end. */
 export interface LassoStemTargets {
@@ -24,13 +24,18 @@ const SLICE = 256;
 export class ShortestLassoStemSearch {
   readonly #instance: Instance;
   readonly #graph: StateGraph;
-  readonly #pattern: ViolationPattern;
+  readonly #pattern: LivenessViolationPattern;
   readonly #marked: LassoStemTargets;
   readonly #arrived: Uint8Array;
   /** The visited states, by the length of their path from an initial state. */
   readonly #levels: IntStack[] = [];
 
-  constructor(instance: Instance, graph: StateGraph, pattern: ViolationPattern, marked: LassoStemTargets) {
+  constructor(
+    instance: Instance,
+    graph: StateGraph,
+    pattern: LivenessViolationPattern,
+    marked: LassoStemTargets,
+  ) {
     this.#instance = instance;
     this.#graph = graph;
     this.#pattern = pattern;

@@ -1,10 +1,10 @@
 /** Presents the states of a finished search as a graph. Edges are not stored: generated code recomputes them on demand. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { CodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
 import { buildStateIndexTable } from "../explore/kernel/index-states.ts";
-import { KernelSource } from "../explore/kernel/kernel-source.ts";
-import { readState, storedStateAccessSource } from "../explore/kernel/read-state.ts";
+import { SearchKernelSource } from "../explore/kernel/kernel-source.ts";
+import { readStoredState, storedStateAccessSource } from "../explore/kernel/read-state.ts";
 import {
   SearchControlIndex,
   type SearchMemory,
@@ -20,7 +20,7 @@ import {
   TABLE_SIZE_SOURCE,
 } from "../explore/kernel/visited-table-source.ts";
 import { Disagreement } from "../explore/paths/find-paths.ts";
-import { everyWordSource, stateDraftSource } from "../explore/steps/word-source.ts";
+import { andOverWordsSource, stateDraftSource } from "../explore/steps/word-source.ts";
 import { allocateOffHeapWords, growWords } from "../explore/steps/words.ts";
 import { FairnessConstraints } from "./fairness.ts";
 
@@ -32,7 +32,7 @@ const RECENT = 8192;
 const graphs = new WeakMap<SearchMemory, StateGraph>();
 
 /** The graph of a search.  @param memory of a complete search that will not be resumed */
-export function graphOf(instance: Instance, memory: SearchMemory): StateGraph {
+export function stateGraphOf(instance: Instance, memory: SearchMemory): StateGraph {
   const known = graphs.get(memory);
   if (known !== undefined) return known;
   const graph = new StateGraph(instance, buildStateIndexTable(memory), new FairnessConstraints(instance));
@@ -80,7 +80,7 @@ export class StateGraph {
 
   /** The words of a state. The next call overwrites them. */
   look(index: number): Int32Array {
-    return readState(this.#memory, index, this.#looked);
+    return readStoredState(this.#memory, index, this.#looked);
   }
 
   /** The index that separates the states at `depth` from those at smaller depths, which all lie below it. */
@@ -122,10 +122,10 @@ function compile(
 ): StateGraph["expand"] {
   const { words, transitions } = instance;
   const { workers, kept, slotWords } = memory;
-  const unit = new CodeUnit(allocateOffHeapWords(words), undefined, instance.accessPatterns, true);
+  const unit = new GeneratedCodeUnit(allocateOffHeapWords(words), undefined, instance.accessPatterns, true);
   const found = unit.bind(graph, "graph");
   const numbers = unit.bind(constraints, "constraints");
-  const source = KernelSource.forSuccessors(unit, instance, {
+  const source = SearchKernelSource.forSuccessors(unit, instance, {
     note(action, choice) {
       const { budget, fairness } = transitions[action]!;
       const met = fairness?.per.length
@@ -177,7 +177,7 @@ function compile(
     }
     function isAt(state, part) {
       const at = ${stored.at};
-      return ${everyWordSource(kept, (i) => `${stored.words}[at + ${i}] === parts[part + ${i}]`)};
+      return ${andOverWordsSource(kept, (i) => `${stored.words}[at + ${i}] === parts[part + ${i}]`)};
     }
     function find(tag, part) {
       const mark = ${slotFingerprintSource(memory, "tag")};

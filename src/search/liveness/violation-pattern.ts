@@ -1,14 +1,14 @@
 /** Negates a liveness property: describes the runs that violate it by tests on single states. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import { isPassingAnswer, type LivenessProperty } from "../../modelling/model/property.ts";
-import { StateMemo } from "../explore/steps/memo.ts";
+import { isPassingPropertyResult, type LivenessProperty } from "../../modelling/model/property.ts";
+import { MemoizedStateFunction } from "../explore/steps/memo.ts";
 
 /**
  * A violating run reaches a *start* state, and from there on stays *inside* for ever. If there are *accepting* states,
  * it also visits them infinitely often, as in a Büchi automaton.
  */
-export interface ViolationPattern {
+export interface LivenessViolationPattern {
   readonly starts: "first states" | "some" | "all";
   /** Whether a state that is inside is a start; always true unless `starts` is `"some"`. */
   isStart(state: Int32Array): boolean;
@@ -17,15 +17,15 @@ export interface ViolationPattern {
   readonly isAccepting?: (state: Int32Array) => boolean;
 }
 
-export function violationPatternOf(
+export function livenessViolationPatternOf(
   instance: Instance,
   property: LivenessProperty<unknown>,
-): ViolationPattern {
+): LivenessViolationPattern {
   const memo = (test: (draft: unknown) => boolean): ((state: Int32Array) => boolean) => {
-    const answers = new StateMemo(instance, test);
+    const answers = new MemoizedStateFunction(instance, test);
     return (state) => answers.answer(state);
   };
-  const fails = memo((draft) => !isPassingAnswer(property.test(draft)));
+  const fails = memo((draft) => !isPassingPropertyResult(property.test(draft)));
   const always = (): boolean => true;
   switch (property.kind) {
     case "eventually":
@@ -33,7 +33,7 @@ export function violationPatternOf(
     case "leadsTo":
       return {
         starts: "some",
-        isStart: memo((draft) => isPassingAnswer(property.from(draft))),
+        isStart: memo((draft) => isPassingPropertyResult(property.from(draft))),
         isInside: fails,
       };
     case "infinitelyOften":

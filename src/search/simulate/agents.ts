@@ -3,9 +3,9 @@
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { PackedAddress } from "../../modelling/schema/drafts/layout.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
-import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
-import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
+import { MutableScalarArrayType } from "../../modelling/schema/types/array.ts";
+import { fieldAddress, MutableRecordType } from "../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../modelling/schema/types/rows.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 
 /**
@@ -52,14 +52,14 @@ function collect(
   address: PackedAddress,
   found: (node: string, mark: Mark) => void,
 ): void {
-  if (type instanceof RecordPlace) {
+  if (type instanceof MutableRecordType) {
     for (const [name, field] of type.fields) collect(field, fieldAddress(address, name), found);
   }
-  if (!(type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace)) return;
+  if (!(type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType)) return;
   for (let i = 0; i < type.index.size; i++) {
     if (type.index instanceof NodeType)
       found(type.index.print(type.index.decode(i)), (mask) => type.markElement(mask, address, i));
-    else if (type instanceof NestedArrayPlace)
+    else if (type instanceof MutableNestedArrayType)
       collect(type.row, (address as readonly PackedAddress[])[i]!, found);
   }
 }

@@ -4,9 +4,9 @@ import { AUDIT_WORK_BUDGET, ModelCodeAudit } from "../../modelling/model/audit/a
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { bisectionOrderIndices } from "../explore/breadth-first/visited-states.ts";
-import { EnabledSteps } from "../explore/steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../explore/steps/enabled-steps.ts";
 import type { WorkerActivity } from "../explore/steps/worker-activity.ts";
-import { type PackedPath, Walker } from "./walker.ts";
+import { type PackedPath, StateSpaceWalker } from "./walker.ts";
 
 /** The steps of this many states are computed twice at the start, to check that bodies are deterministic. */
 const AUDITED_STATES = 1024;
@@ -15,8 +15,8 @@ const AUDITED_STATES = 1024;
  * Checks every enabled step of the current state, not only the one that the walk takes. They are computed anyway, and
  * this finds violations one step off the path.
  */
-export class EagerWalker extends Walker {
-  readonly #steps: EnabledSteps;
+export class AllSuccessorsWalker extends StateSpaceWalker {
+  readonly #steps: EnabledStepEnumerator;
   readonly #after: Int32Array;
   /** The listed steps that change the state. */
   #moves = new Int32Array(64);
@@ -34,7 +34,7 @@ export class EagerWalker extends Walker {
     isStopped?: () => boolean,
   ) {
     super(instance, properties, activity, isStopped);
-    this.#steps = new EnabledSteps(instance);
+    this.#steps = new EnabledStepEnumerator(instance);
     this.state = this.#steps.before;
     this.#after = new Int32Array(instance.words);
     if (isAudited)

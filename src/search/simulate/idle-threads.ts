@@ -12,7 +12,7 @@ export interface SimulationThreadPool {
 }
 
 /** Starts a thread when none is idle. Never terminates a thread before its first task ends, because it may be loading. */
-export class IdleThreads {
+export class IdleSimulationThreads {
   readonly #idle: SimulationThreadPool[] = [];
   #isDismissed = false;
 

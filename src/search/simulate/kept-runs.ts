@@ -3,7 +3,7 @@
 import fc from "fast-check";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../modelling/model/plain.ts";
-import type { Path } from "../explore/paths/find-paths.ts";
+import type { PlainDataPath } from "../explore/paths/find-paths.ts";
 
 export const RUN_FILTER_MODES = ["all", "covering"] as const;
 
@@ -20,7 +20,7 @@ export interface RandomRunsOptions {
 export function* generateRandomRuns(
   instance: Instance,
   { seed, runs, steps, keep }: RandomRunsOptions,
-): Generator<Path | undefined> {
+): Generator<PlainDataPath | undefined> {
   const firstStates = initialStates(instance);
   const covered = new Set<string>();
   for (const random of fc.sample(new Randoms(), { seed, numRuns: runs })) {

@@ -3,7 +3,7 @@
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { parameterChoices, ReusableDraft } from "../../modelling/model/plain.ts";
-import { type PackedPath, Walker } from "./walker.ts";
+import { type PackedPath, StateSpaceWalker } from "./walker.ts";
 
 /** A step that may or may not be enabled. Without a choice, it stands for all steps of a fault, which take calls to list. */
 interface Candidate {
@@ -15,7 +15,7 @@ interface Candidate {
 /** The steps of each path, for the walker that shrinks it. */
 const namesOf = new WeakMap<PackedPath, ActionWithChoice[]>();
 
-export class LazyWalker extends Walker {
+export class ChosenStepOnlyWalker extends StateSpaceWalker {
   readonly state = new Int32Array(this.instance.words);
   readonly #after = new Int32Array(this.instance.words);
   readonly #stepper = blackBoxOf(this.instance)!.stepper(this.instance);

@@ -3,17 +3,17 @@
 import fc from "fast-check";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import {
+  type ReplayableWalk,
   runWalk,
   type ScriptedWalk,
   ScriptedWalkRunner,
-  type Walk,
   WalkArbitrary,
   type WalkFinding,
   type WalkGoal,
 } from "./walk.ts";
-import type { PackedPath, Walker } from "./walker.ts";
+import type { PackedPath, StateSpaceWalker } from "./walker.ts";
 
-export interface MinimizeOptions {
+export interface WalkMinimizationOptions {
   readonly goal: WalkGoal;
   /** The maximum number of walks to try. */
   readonly attempts: number;
@@ -30,9 +30,9 @@ const ATTEMPTS_OF_RUN = 20;
  * @param seed of the random runs
  */
 export function minimizeWalkFinding(
-  walker: Walker,
+  walker: StateSpaceWalker,
   finding: WalkFinding,
-  options: MinimizeOptions & { readonly seed: number },
+  options: WalkMinimizationOptions & { readonly seed: number },
 ): WalkFinding {
   let best = improve(walker, finding, options);
   if (options.goal !== "violation") return best;
@@ -45,15 +45,15 @@ export function minimizeWalkFinding(
 
 /** Searches a few random runs for a violation within `length` steps. */
 function shorter(
-  walker: Walker,
+  walker: StateSpaceWalker,
   length: number,
-  { seed, attempts, isStopped }: MinimizeOptions & { readonly seed: number },
+  { seed, attempts, isStopped }: WalkMinimizationOptions & { readonly seed: number },
 ): WalkFinding | undefined {
   if (length < 1) return undefined;
   // The last step is checked but not taken.
   const walks = new WalkArbitrary({ strategy: "mixed", steps: length - 1, isStopped });
   const property = fc.property(walks, (walk) => isStopped() || survives(walker, walk));
-  const { counterexample } = fc.check<[Walk]>(property, {
+  const { counterexample } = fc.check<[ReplayableWalk]>(property, {
     seed,
     numRuns: Math.ceil(attempts / ATTEMPTS_OF_RUN),
   });
@@ -61,9 +61,9 @@ function shorter(
 }
 
 function improve(
-  walker: Walker,
+  walker: StateSpaceWalker,
   finding: WalkFinding,
-  { goal, attempts, isStopped }: MinimizeOptions,
+  { goal, attempts, isStopped }: WalkMinimizationOptions,
 ): WalkFinding {
   let best = finding;
   let left = attempts;
@@ -86,7 +86,7 @@ function improve(
 }
 
 /** Whether a walk finds nothing. A walk in which the model throws counts as finding nothing. */
-function survives(walker: Walker, walk: Walk): boolean {
+function survives(walker: StateSpaceWalker, walk: ReplayableWalk): boolean {
   try {
     return runWalk(walker, walk);
   } catch {
@@ -95,14 +95,14 @@ function survives(walker: Walker, walk: Walk): boolean {
 }
 
 /** Negative if `a` is the better path. */
-function compare(walker: Walker, a: PackedPath, b: PackedPath): number {
+function compare(walker: StateSpaceWalker, a: PackedPath, b: PackedPath): number {
   const [x, y] = [rate(walker, a), rate(walker, b)];
   const different = x.findIndex((value, i) => value !== y[i]);
   return different < 0 ? 0 : x[different]! - y[different]!;
 }
 
 /** Counts steps, faults and switches between agents. */
-function rate({ instance, agents }: Walker, { states, actions }: PackedPath): number[] {
+function rate({ instance, agents }: StateSpaceWalker, { states, actions }: PackedPath): number[] {
   const { words, transitions } = instance;
   const agentOfStep = Array.from(actions, (action, i) =>
     agents.of(action, states.subarray(i * words, (i + 1) * words), states, (i + 1) * words),
@@ -115,7 +115,7 @@ function rate({ instance, agents }: Walker, { states, actions }: PackedPath): nu
 }
 
 /** Yields paths that differ in a few steps, the most promising first. */
-function* variations(walker: Walker, path: PackedPath): Generator<ScriptedWalk> {
+function* variations(walker: StateSpaceWalker, path: PackedPath): Generator<ScriptedWalk> {
   const { first } = path;
   const steps = walker.nameSteps(path);
   for (const isLoose of [false, true]) {

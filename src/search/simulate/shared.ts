@@ -3,7 +3,7 @@
 import { wordsPerActivityRecord } from "../explore/steps/worker-activity.ts";
 
 /** The buffers through which threads coordinate and report progress. */
-export interface SharedBuffers {
+export interface SimulationSharedBuffers {
   /** See {@link SimulationControlIndex}. */
   readonly control: Int32Array;
   /** See {@link SimulationCounterIndex}; each thread has its own. */
@@ -12,9 +12,9 @@ export interface SharedBuffers {
   readonly activity: Int32Array;
 }
 
-/** Indices of {@link SharedBuffers.control}. */
+/** Indices of {@link SimulationSharedBuffers.control}. */
 export const SimulationControlIndex = { nextBatch: 0, stop: 1, leastRun: 2, length: 3 } as const;
-/** Indices of {@link SharedBuffers.counts}: progress counters, and the current run. */
+/** Indices of {@link SimulationSharedBuffers.counts}: progress counters, and the current run. */
 export const SimulationCounterIndex = { runs: 0, taken: 1, longest: 2, run: 3, length: 4 } as const;
 
 /** The runs per batch. A batch has one fast-check seed and runs on one thread. */
@@ -32,7 +32,7 @@ export function newSimulationControlBlock(from: number): Int32Array {
 }
 
 /** The buffers of one thread. */
-export function newThreadBuffers(words: number): Pick<SharedBuffers, "counts" | "activity"> {
+export function newThreadBuffers(words: number): Pick<SimulationSharedBuffers, "counts" | "activity"> {
   return {
     counts: new Float64Array(new SharedArrayBuffer(8 * SimulationCounterIndex.length)),
     activity: new Int32Array(new SharedArrayBuffer(4 * wordsPerActivityRecord(words))),

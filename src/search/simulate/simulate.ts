@@ -16,13 +16,13 @@ import { WorkerActivity } from "../explore/steps/worker-activity.ts";
 import { ModelHangWatch } from "../explore/threads/endless.ts";
 import { type ModelRebuildRecipe, modelRebuildRecipeOf } from "../explore/threads/model-task.ts";
 import { workerPool } from "../explore/threads/worker-pool.ts";
-import { type IdleThreads, SIMULATION_WORKER_URL } from "./idle-threads.ts";
+import { type IdleSimulationThreads, SIMULATION_WORKER_URL } from "./idle-threads.ts";
 import {
   newSimulationControlBlock,
   newThreadBuffers,
-  type SharedBuffers,
   SimulationControlIndex,
   SimulationCounterIndex,
+  type SimulationSharedBuffers,
 } from "./shared.ts";
 import type { FoundPath, SimulationModelError, SimulationOptions, SimulationReport } from "./simulation.ts";
 
@@ -32,7 +32,7 @@ export interface ParallelSimulationOptions extends SimulationOptions {
   /** The time limit for one step or property evaluation. Exceeding it is an error in the model. */
   readonly stepSeconds: number;
   /** Supplies a reusable thread if there is one worker. Otherwise each simulation starts its own threads. */
-  readonly idleThreads?: IdleThreads;
+  readonly idleThreads?: IdleSimulationThreads;
   /** Called periodically. */
   readonly onProgress?: (progress: SimulationProgress) => void;
   /** Aborting ends the simulation. The reason `"time"` means the time limit, and any other an interrupt. */
@@ -62,7 +62,7 @@ export interface SimulationResult extends SimulationProgress {
 /** The task of one worker thread. */
 export interface SimulationTask extends ModelRebuildRecipe {
   readonly options: SimulationOptions;
-  readonly shared: SharedBuffers;
+  readonly shared: SimulationSharedBuffers;
 }
 
 /** Values of {@link SimulationControlIndex.stop}. */

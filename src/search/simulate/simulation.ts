@@ -8,23 +8,23 @@ import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps } from "../../modelling/model/plain.ts";
 import { witnessNamesOf } from "../../modelling/model/property.ts";
-import { runWithSignalsMuted } from "../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../modelling/schema/drafts/alarm.ts";
 import { splitEventCounts } from "../explore/breadth-first/report.ts";
 import { modelErrorOf } from "../explore/steps/model-error.ts";
 import { WorkerActivity } from "../explore/steps/worker-activity.ts";
-import { EagerWalker } from "./eager-walker.ts";
-import { LazyWalker } from "./lazy-walker.ts";
-import { type MinimizeOptions, minimizeWalkFinding } from "./minimize.ts";
+import { AllSuccessorsWalker } from "./eager-walker.ts";
+import { ChosenStepOnlyWalker } from "./lazy-walker.ts";
+import { minimizeWalkFinding, type WalkMinimizationOptions } from "./minimize.ts";
 import { PropertyMonitor } from "./property-monitor.ts";
 import {
   RUNS_PER_BATCH,
-  type SharedBuffers,
   SimulationControlIndex,
   SimulationCounterIndex,
+  type SimulationSharedBuffers,
 } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
-import { runWalk, type Walk, WalkArbitrary, type WalkFinding } from "./walk.ts";
-import type { Walker } from "./walker.ts";
+import { type ReplayableWalk, runWalk, WalkArbitrary, type WalkFinding } from "./walk.ts";
+import type { StateSpaceWalker } from "./walker.ts";
 
 /** Which random runs to do. */
 export interface SimulationOptions {
@@ -86,11 +86,11 @@ const BLACK_BOX_ATTEMPTS = { violation: 2_000, witness: 100 };
 export class Simulation {
   readonly #instance: Instance;
   readonly #options: SimulationOptions;
-  readonly #shared: SharedBuffers;
+  readonly #shared: SimulationSharedBuffers;
   readonly #activity: WorkerActivity;
-  readonly #walker: Walker;
+  readonly #walker: StateSpaceWalker;
   /** A second walker, so that shrinking does not affect the step counts. */
-  readonly #shrinker: Walker;
+  readonly #shrinker: StateSpaceWalker;
   readonly #lastMonitor: PropertyMonitor;
   readonly #attempts: typeof ATTEMPTS;
   /** The names of the wanted witnesses. */
@@ -100,7 +100,7 @@ export class Simulation {
   #fault: SimulationModelError | undefined;
   #isBroken = false;
 
-  constructor(instance: Instance, options: SimulationOptions, shared: SharedBuffers) {
+  constructor(instance: Instance, options: SimulationOptions, shared: SimulationSharedBuffers) {
     this.#instance = instance;
     this.#options = options;
     this.#shared = shared;
@@ -108,10 +108,10 @@ export class Simulation {
     this.#activity.watchForeignCalls();
     const isBlackBox = blackBoxOf(instance) !== undefined;
     const isStopped = (): boolean => Atomics.load(shared.control, SimulationControlIndex.stop) !== 0;
-    const walker = (isAudited: boolean): Walker =>
+    const walker = (isAudited: boolean): StateSpaceWalker =>
       isBlackBox
-        ? new LazyWalker(instance, options.properties, this.#activity, isStopped)
-        : new EagerWalker(instance, options.properties, this.#activity, isAudited, isStopped);
+        ? new ChosenStepOnlyWalker(instance, options.properties, this.#activity, isStopped)
+        : new AllSuccessorsWalker(instance, options.properties, this.#activity, isAudited, isStopped);
     this.#walker = walker(true);
     this.#shrinker = walker(false);
     this.#lastMonitor = new PropertyMonitor(instance, options.askedLast ?? [], this.#activity, isStopped);
@@ -184,7 +184,7 @@ export class Simulation {
       }
       return isFine;
     });
-    const details = fc.check<[Walk]>(property, {
+    const details = fc.check<[ReplayableWalk]>(property, {
       seed: seedOf(seed, batch),
       numRuns: Math.min(RUNS_PER_BATCH, to - start) - skipped,
       ...(skipped > 0 && { path: String(skipped) }),
@@ -226,12 +226,16 @@ export class Simulation {
     }
   }
 
-  #shrunk(found: WalkFinding, run: number, options: Pick<MinimizeOptions, "goal" | "attempts">): FoundPath {
+  #shrunk(
+    found: WalkFinding,
+    run: number,
+    options: Pick<WalkMinimizationOptions, "goal" | "attempts">,
+  ): FoundPath {
     const { root, address, words, transitions } = this.#instance;
     const isStopped = (): boolean => this.#isStopped();
     const { property, path } = this.#options.isRaw
       ? found
-      : runWithSignalsMuted(() =>
+      : runDiscardingModelReports(() =>
           minimizeWalkFinding(this.#shrinker, found, { ...options, seed: run, isStopped }),
         );
     return {

@@ -8,7 +8,7 @@ import { canRunScenarios } from "../../modelling/model/generated-parts.ts";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { MAX_SEED } from "./shared.ts";
 import { type ChooseStep, type StrategyName, stepChooser } from "./strategy.ts";
-import type { PackedPath, Walker } from "./walker.ts";
+import type { PackedPath, StateSpaceWalker } from "./walker.ts";
 
 /** The path to a violation or a witness. */
 export interface WalkFinding {
@@ -17,21 +17,21 @@ export interface WalkFinding {
 }
 
 /** A walk that can be executed repeatedly, with the same steps each time. */
-export interface Walk {
+export interface ReplayableWalk {
   /** The finding that ended its last execution. */
   finding: WalkFinding | undefined;
   /** Whether a violation or witness of this property ends the walk. */
   isSought(property: string, isViolated: boolean): boolean;
   /** Index of its first state. */
-  first(walker: Walker): number;
-  commands(walker: Walker): Iterable<StepCommand>;
+  first(walker: StateSpaceWalker): number;
+  commands(walker: StateSpaceWalker): Iterable<StepCommand>;
 }
 
 /**
  * One step of a model run. In fast-check's terms, the walker is the model (it knows the guards) and the walk is the
  * real system.
  */
-type StepCommand = fc.Command<Walker, Walk>;
+type StepCommand = fc.Command<StateSpaceWalker, ReplayableWalk>;
 
 /** The goal of a walk: any violation, or a witness of one property. */
 export type WalkGoal = "violation" | { readonly witness: string };
@@ -45,7 +45,7 @@ export interface ScriptedWalk {
 }
 
 /** Executes predetermined steps, skipping those that are disabled when the walk reaches them. */
-export class ScriptedWalkRunner implements Walk {
+export class ScriptedWalkRunner implements ReplayableWalk {
   finding: WalkFinding | undefined;
   readonly #goal: WalkGoal;
   readonly #given: ScriptedWalk;
@@ -63,7 +63,7 @@ export class ScriptedWalkRunner implements Walk {
     return this.#given.first;
   }
 
-  *commands(walker: Walker): Iterable<StepCommand> {
+  *commands(walker: StateSpaceWalker): Iterable<StepCommand> {
     const { steps, isLoose = false } = this.#given;
     for (const step of steps) {
       if (walker.hasEnded) return;
@@ -73,7 +73,7 @@ export class ScriptedWalkRunner implements Walk {
 }
 
 /** A walk of at most `steps` steps, each chosen when it is taken. */
-class DrawnWalk implements Walk {
+class DrawnWalk implements ReplayableWalk {
   finding: WalkFinding | undefined;
   readonly #random: fc.Random;
   readonly #options: WalkOptions;
@@ -87,11 +87,11 @@ class DrawnWalk implements Walk {
     return isViolated;
   }
 
-  first({ firstStates }: Walker): number {
+  first({ firstStates }: StateSpaceWalker): number {
     return firstStates === 1 ? 0 : this.#random.clone().nextInt(0, firstStates - 1);
   }
 
-  *commands(walker: Walker): Iterable<StepCommand> {
+  *commands(walker: StateSpaceWalker): Iterable<StepCommand> {
     const { strategy, steps, isStopped } = this.#options;
     const random = this.#random.clone();
     random.nextInt(0, 1); // what the first state was drawn from
@@ -112,7 +112,7 @@ class DrawnWalk implements Walk {
 }
 
 /** The walker itself skips a step that is not enabled. */
-const stepCommand = (run: (walker: Walker) => void): StepCommand => ({ check: () => true, run });
+const stepCommand = (run: (walker: StateSpaceWalker) => void): StepCommand => ({ check: () => true, run });
 
 export interface WalkOptions {
   readonly strategy: StrategyName;
@@ -123,7 +123,7 @@ export interface WalkOptions {
 }
 
 /** The arbitrary of walks. It does not shrink; `minimizeWalkFinding` does that. */
-export class WalkArbitrary extends fc.Arbitrary<Walk> {
+export class WalkArbitrary extends fc.Arbitrary<ReplayableWalk> {
   readonly #options: WalkOptions;
 
   constructor(options: WalkOptions) {
@@ -131,15 +131,15 @@ export class WalkArbitrary extends fc.Arbitrary<Walk> {
     this.#options = options;
   }
 
-  override generate(random: fc.Random): fc.Value<Walk> {
-    return new fc.Value<Walk>(new DrawnWalk(random.clone(), this.#options), undefined);
+  override generate(random: fc.Random): fc.Value<ReplayableWalk> {
+    return new fc.Value<ReplayableWalk>(new DrawnWalk(random.clone(), this.#options), undefined);
   }
 
-  override canShrinkWithoutContext(_value: unknown): _value is Walk {
+  override canShrinkWithoutContext(_value: unknown): _value is ReplayableWalk {
     return false;
   }
 
-  override shrink(): fc.Stream<fc.Value<Walk>> {
+  override shrink(): fc.Stream<fc.Value<ReplayableWalk>> {
     return fc.Stream.nil();
   }
 }
@@ -149,8 +149,8 @@ export class WalkArbitrary extends fc.Arbitrary<Walk> {
  * @returns whether it ended without reaching its goal
  */
 export function runWalk(
-  walker: Walker,
-  walk: Walk,
+  walker: StateSpaceWalker,
+  walk: ReplayableWalk,
   onWitness: (witness: WalkFinding) => void = () => {},
 ): boolean {
   walk.finding = undefined;

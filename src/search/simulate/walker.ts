@@ -22,7 +22,7 @@ export interface PackedPath {
   readonly taken: number;
 }
 
-export abstract class Walker implements CandidateSteps {
+export abstract class StateSpaceWalker implements CandidateSteps {
   readonly instance: Instance;
   readonly agents: SchedulingAgents;
   readonly monitor: PropertyMonitor;

@@ -21,7 +21,7 @@ export interface AdoCache {
 }
 
 /** All parts are plain values; lists of pairs stand for maps and are sorted by key. */
-export interface Ado21 {
+export interface Ado2021State {
   /** The committed methods in order. */
   readonly persist: readonly AdoCache[];
   /** The uncommitted methods, sorted by cache id. */
@@ -32,7 +32,7 @@ export interface Ado21 {
   readonly owners: readonly (readonly [time: number, owner: number])[];
 }
 
-export const EMPTY_ADO: Ado21 = { persist: [], tree: [], next: [], owners: [] };
+export const EMPTY_ADO: Ado2021State = { persist: [], tree: [], next: [], owners: [] };
 
 /** The id of the cache that `client` adds after `parent` at `time`. */
 export const childCacheId = (parent: CacheId, client: number, time: number): CacheId =>
@@ -50,34 +50,39 @@ export const isDescendant = (id: CacheId, ancestor: CacheId): boolean =>
   ancestor === "" ? id !== "" : id.startsWith(`${ancestor}/`);
 
 /** The id of the last committed cache, at which the tree of uncommitted ones begins. */
-export const lastCommittedCacheId = ({ persist }: Ado21): CacheId => persist.at(-1)?.id ?? "";
+export const lastCommittedCacheId = ({ persist }: Ado2021State): CacheId => persist.at(-1)?.id ?? "";
 
-const canContinueAt = (ado: Ado21, id: CacheId): boolean =>
+const canContinueAt = (ado: Ado2021State, id: CacheId): boolean =>
   id === lastCommittedCacheId(ado) || ado.tree.some((cache) => cache.id === id);
 
-const ownerAt = ({ owners }: Ado21, time: number): number | undefined =>
+const ownerAt = ({ owners }: Ado2021State, time: number): number | undefined =>
   owners.find(([t]) => t === time)?.[1];
 
 /** The places where a pull can continue: the end of the log and every cache of the tree. */
-export const pullableCacheIds = (ado: Ado21): CacheId[] => [
+export const pullableCacheIds = (ado: Ado2021State): CacheId[] => [
   lastCommittedCacheId(ado),
   ...ado.tree.map(({ id }) => id),
 ];
 
 /** The times up to `last` that a pull can still win: first the preempted ones without an owner, then the untried ones. */
-export function winnablePullTimes(ado: Ado21, last: number): number[] {
+export function winnablePullTimes(ado: Ado2021State, last: number): number[] {
   const times = ado.owners.filter(([, owner]) => owner === NO_OWNER).map(([time]) => time);
   return [...times, ...untriedPullTimes(ado, last)];
 }
 
 /** The times after the latest one that a pull has tried, up to `last`. */
-export function untriedPullTimes({ owners }: Ado21, last: number): number[] {
+export function untriedPullTimes({ owners }: Ado2021State, last: number): number[] {
   const latest = owners.at(-1)?.[0] ?? 0;
   return Array.from({ length: Math.max(0, last - latest) }, (_, i) => latest + 1 + i);
 }
 
 /** Pull+ : `client` wins `time` and continues after `at`; `undefined` where it cannot. */
-export function applyAdoPull(ado: Ado21, client: number, time: number, at: CacheId): Ado21 | undefined {
+export function applyAdoPull(
+  ado: Ado2021State,
+  client: number,
+  time: number,
+  at: CacheId,
+): Ado2021State | undefined {
   if ((ownerAt(ado, time) ?? NO_OWNER) !== NO_OWNER || !canContinueAt(ado, at) || cacheTime(at) >= time)
     return undefined;
   const owners = put(voteNoOwner(ado.owners, time - 1), time, client);
@@ -85,22 +90,22 @@ export function applyAdoPull(ado: Ado21, client: number, time: number, at: Cache
 }
 
 /** Pull* : someone preempts all times up to `time` without winning one; `undefined` if the time was tried before. */
-export function applyAdoPreempt(ado: Ado21, time: number): Ado21 | undefined {
+export function applyAdoPreempt(ado: Ado2021State, time: number): Ado2021State | undefined {
   if (ownerAt(ado, time) !== undefined) return undefined;
   return { ...ado, owners: voteNoOwner(ado.owners, time) };
 }
 
 /** Invoke+ : adds a method at the client's next cache; `undefined` if it has none or its branch was pruned. */
-export function applyAdoInvoke(ado: Ado21, client: number, method: Method): Ado21 | undefined {
-  const id = nextCacheOf(ado, client);
+export function applyAdoInvoke(ado: Ado2021State, client: number, method: Method): Ado2021State | undefined {
+  const id = clientNextCacheId(ado, client);
   if (id === undefined || !canContinueAt(ado, parentCacheId(id))) return undefined;
   const tree = [...ado.tree, { id, method }].sort((a, b) => (a.id < b.id ? -1 : 1));
   return { ...ado, tree, next: put(ado.next, client, childCacheId(id, client, cacheTime(id))) };
 }
 
 /** The caches that a push by `client` may commit: its own of its current time, while it owns the latest time. */
-export function pushableCaches(ado: Ado21, client: number): CacheId[] {
-  const next = nextCacheOf(ado, client);
+export function pushableCaches(ado: Ado2021State, client: number): CacheId[] {
+  const next = clientNextCacheId(ado, client);
   const [, owner] = ado.owners.at(-1) ?? [0, NO_OWNER];
   if (next === undefined || owner !== client) return [];
   return ado.tree
@@ -109,12 +114,12 @@ export function pushableCaches(ado: Ado21, client: number): CacheId[] {
 }
 
 /** Push+ : commits the branch up to `at` and prunes what does not come after it; `undefined` where it cannot. */
-export function applyAdoPush(ado: Ado21, client: number, at: CacheId): Ado21 | undefined {
+export function applyAdoPush(ado: Ado2021State, client: number, at: CacheId): Ado2021State | undefined {
   return pushableCaches(ado, client).includes(at) ? commitAdoBranch(ado, at) : undefined;
 }
 
 /** Commits the branch up to `at` and prunes the tree, without checking who may push. */
-export function commitAdoBranch(ado: Ado21, at: CacheId): Ado21 {
+export function commitAdoBranch(ado: Ado2021State, at: CacheId): Ado2021State {
   return {
     ...ado,
     persist: [...ado.persist, ...branchTo(ado, at)],
@@ -123,16 +128,16 @@ export function commitAdoBranch(ado: Ado21, at: CacheId): Ado21 {
 }
 
 /** The methods that a client sees: the log, then its branch up to `at`. */
-export function methodsUpToCache(ado: Ado21, at: CacheId): Method[] {
+export function methodsUpToCache(ado: Ado2021State, at: CacheId): Method[] {
   return [...ado.persist, ...branchTo(ado, at)].map(({ method }) => method);
 }
 
 /** The uncommitted caches up to `at`, in order. */
-function branchTo({ tree }: Ado21, at: CacheId): AdoCache[] {
+function branchTo({ tree }: Ado2021State, at: CacheId): AdoCache[] {
   return tree.filter(({ id }) => id === at || isDescendant(at, id)).sort((a, b) => a.id.length - b.id.length);
 }
 
-export const nextCacheOf = ({ next }: Ado21, client: number): CacheId | undefined =>
+export const clientNextCacheId = ({ next }: Ado2021State, client: number): CacheId | undefined =>
   next.find(([owner]) => owner === client)?.[1];
 
 function put<V>(map: readonly (readonly [number, V])[], key: number, value: V): (readonly [number, V])[] {
@@ -140,7 +145,7 @@ function put<V>(map: readonly (readonly [number, V])[], key: number, value: V): 
 }
 
 /** Marks every untried time up to `time` as having no owner. */
-function voteNoOwner(owners: Ado21["owners"], time: number): Ado21["owners"] {
+function voteNoOwner(owners: Ado2021State["owners"], time: number): Ado2021State["owners"] {
   const marked = Array.from({ length: Math.max(0, time) }, (_, i) => i + 1).map((t) => {
     return owners.find(([known]) => known === t) ?? ([t, NO_OWNER] as const);
   });

@@ -13,7 +13,7 @@
  * For reports, `tree.ts` draws the rounds and `guards.ts` puts the guards into words.
  */
 
-import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
 
 /** Method `index` of `round`, counted from 1; index 0 is what the round adopted, round 0 the empty log. */
 export interface Position {
@@ -71,51 +71,51 @@ export function comparePositions(a: Position, b: Position): number {
   return a.round - b.round || a.index - b.index;
 }
 
-export function showPosition({ round, index }: Position): string {
+export function adoPositionText({ round, index }: Position): string {
   return `(${round},${index})`;
 }
 
-export function roundAt(rounds: AdoR, round: number): Round | undefined {
+export function findAdoRound(rounds: AdoR, round: number): Round | undefined {
   return rounds.find((candidate) => candidate.round === round);
 }
 
 /** Whether a position exists in the tree. */
-export function positionExists(rounds: AdoR, { round, index }: Position): boolean {
+export function isPositionInAdoTree(rounds: AdoR, { round, index }: Position): boolean {
   if (round === 0) return index === 0;
-  const owner = roundAt(rounds, round);
+  const owner = findAdoRound(rounds, round);
   return owner !== undefined && index >= 0 && index <= owner.methods.length;
 }
 
 /** The positions of the methods from the root to `position`, in order.  @throws RangeError for one that is not there. */
-export function branchPositions(rounds: AdoR, position: Position): Position[] {
+export function positionsFromRoot(rounds: AdoR, position: Position): Position[] {
   const path: Position[] = [];
   for (let at = position, left = rounds.length; at.round > 0; left--) {
     // A broken view may have parents that form a cycle, so the loop visits no more rounds than there are.
-    if (!positionExists(rounds, at) || left === 0)
-      throw new RangeError(`${showPosition(at)} is not in the tree`);
+    if (!isPositionInAdoTree(rounds, at) || left === 0)
+      throw new RangeError(`${adoPositionText(at)} is not in the tree`);
     for (let index = at.index; index >= 1; index--) path.push({ round: at.round, index });
-    at = roundAt(rounds, at.round)!.parent;
+    at = findAdoRound(rounds, at.round)!.parent;
   }
   return path.reverse();
 }
 
 /** Why the parents do not lead from a position of the tree back to the root; `undefined` if they do. */
 export function whyAdoBranchIsBroken(rounds: AdoR, position: Position): string | undefined {
-  let own = roundAt(rounds, position.round);
+  let own = findAdoRound(rounds, position.round);
   for (let left = rounds.length; own !== undefined; left--) {
     const { round, parent } = own;
     if (left === 0) return `round ${round} is its own ancestor`;
-    if (!positionExists(rounds, parent))
-      return `the parent ${showPosition(parent)} of round ${round} is not in the tree`;
-    own = roundAt(rounds, parent.round);
+    if (!isPositionInAdoTree(rounds, parent))
+      return `the parent ${adoPositionText(parent)} of round ${round} is not in the tree`;
+    own = findAdoRound(rounds, parent.round);
   }
   return undefined;
 }
 
 /** The methods from the root to `position`, in order. */
 export function branch(rounds: AdoR, position: Position): Method[] {
-  return branchPositions(rounds, position).map(
-    ({ round, index }) => roundAt(rounds, round)!.methods[index - 1]!,
+  return positionsFromRoot(rounds, position).map(
+    ({ round, index }) => findAdoRound(rounds, round)!.methods[index - 1]!,
   );
 }
 
@@ -136,23 +136,23 @@ export function refusal(rounds: AdoR, event: AdoEvent, { leastPush = 0 }: AdoROp
   switch (event.kind) {
     case "pull": {
       const { round, parent } = event;
-      if (roundAt(rounds, round)) return `PullPre: round ${round} has an owner already`;
+      if (findAdoRound(rounds, round)) return `PullPre: round ${round} has an owner already`;
       if (parent.round >= round)
-        return `PullPre: parent ${showPosition(parent)} is not of an earlier round than ${round}`;
-      if (!positionExists(rounds, parent))
-        return `PullPre: parent ${showPosition(parent)} is not in the tree`;
+        return `PullPre: parent ${adoPositionText(parent)} is not of an earlier round than ${round}`;
+      if (!isPositionInAdoTree(rounds, parent))
+        return `PullPre: parent ${adoPositionText(parent)} is not in the tree`;
       const passed = rounds.find((earlier) => {
         const commit = { round: earlier.round, index: earlier.committed };
         return earlier.round < round && earlier.committed >= 0 && comparePositions(parent, commit) < 0;
       });
       if (passed === undefined) return undefined;
-      return `PullPre: parent ${showPosition(parent)} < committed (${passed.round},${passed.committed})`;
+      return `PullPre: parent ${adoPositionText(parent)} < committed (${passed.round},${passed.committed})`;
     }
     case "invoke":
-      return roundAt(rounds, event.round) ? undefined : `InvokePre: round ${event.round} has no owner`;
+      return findAdoRound(rounds, event.round) ? undefined : `InvokePre: round ${event.round} has no owner`;
     case "push": {
       const { round, index } = event;
-      const pushed = roundAt(rounds, round);
+      const pushed = findAdoRound(rounds, round);
       if (pushed === undefined) return `PushPre: round ${round} has no owner`;
       if (index < leastPush || index <= pushed.committed || index > pushed.methods.length) {
         const range = `${Math.max(leastPush, pushed.committed + 1)}..${pushed.methods.length}`;
@@ -162,7 +162,7 @@ export function refusal(rounds: AdoR, event: AdoEvent, { leastPush = 0 }: AdoROp
         (later) => later.round > round && comparePositions(later.parent, { round, index }) < 0,
       );
       if (skipped === undefined) return undefined;
-      return `PushPre: later owner of round ${skipped.round} adopted ${showPosition(skipped.parent)} < (${round},${index})`;
+      return `PushPre: later owner of round ${skipped.round} adopted ${adoPositionText(skipped.parent)} < (${round},${index})`;
     }
   }
 }
@@ -191,15 +191,15 @@ export function adoEventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[]
   const events: AdoEvent[] = [];
   const pushes: AdoEvent[] = [];
   for (const was of before) {
-    if (!roundAt(after, was.round)) return `round ${was.round} vanished`;
+    if (!findAdoRound(after, was.round)) return `round ${was.round} vanished`;
   }
   for (const { round, owner, parent, methods, committed } of after) {
-    const was = roundAt(before, round);
+    const was = findAdoRound(before, round);
     if (was === undefined) events.push({ kind: "pull", round, owner, parent });
     else if (was.owner !== owner) return `the owner of round ${round} changed`;
     else if (comparePositions(was.parent, parent) !== 0) return `the parent of round ${round} changed`;
     const known = was?.methods ?? [];
-    if (!isSameData(methods.slice(0, known.length), known)) {
+    if (!isSameJsonValue(methods.slice(0, known.length), known)) {
       return `a method of round ${round} was replaced or removed`;
     }
     for (const method of methods.slice(known.length)) events.push({ kind: "invoke", round, method });
@@ -210,23 +210,23 @@ export function adoEventsBetween(before: AdoR, after: AdoR): readonly AdoEvent[]
 }
 
 /** `round 2 of n1 after (1,1): set x, set y | committed 1` */
-export function showRound({ round, owner, parent, methods, committed }: Round): string {
-  const shown = methods.map(showMethod);
+export function adoRoundText({ round, owner, parent, methods, committed }: Round): string {
+  const shown = methods.map(adoMethodText);
   const commit = committed < 0 ? "" : ` | committed ${committed}`;
-  return `round ${round} of ${showOwner(owner)} after ${showPosition(parent)}: [${shown.join(", ")}]${commit}`;
+  return `round ${round} of ${roundOwnerText(owner)} after ${adoPositionText(parent)}: [${shown.join(", ")}]${commit}`;
 }
 
 /** The committed methods as text, or an error message if a committed position is not in the tree. */
-export function showCommittedMethods(rounds: AdoR): string[] {
+export function committedMethodsText(rounds: AdoR): string[] {
   try {
-    return persist(rounds).map(showMethod);
+    return persist(rounds).map(adoMethodText);
   } catch (error) {
     if (error instanceof RangeError) return [error.message];
     throw error;
   }
 }
 
-export const showMethod = (method: Method): string =>
+export const adoMethodText = (method: Method): string =>
   typeof method === "string" ? method : JSON.stringify(method);
 
-export const showOwner = (owner: number): string => `n${owner + 1}`;
+export const roundOwnerText = (owner: number): string => `n${owner + 1}`;

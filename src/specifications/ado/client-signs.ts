@@ -3,7 +3,7 @@
 import { hashText } from "../../base/hash-text.ts";
 import type { CacheId } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
-import { type CondensedAdo, invocationsSincePull, latestOwner } from "./condensed.ts";
+import { type CondensedAdo, invocationsSincePull, latestAdoOwner } from "./condensed.ts";
 
 /**
  * A hash of the client's role in the object. The more clients it tells apart, the fewer symmetric copies a search visits.
@@ -14,7 +14,7 @@ export function clientSymmetryHash(
   client: number,
   hashOfState: (state: Method) => number,
 ): number {
-  if (latestOwner(object) === client) return -1;
+  if (latestAdoOwner(object) === client) return -1;
   const { ado, committed, invokers } = object;
   let hash =
     Math.imul(hashOfState(committed), 31) +

@@ -13,7 +13,7 @@
  * All values are plain and canonical: equal ones have equal JSON.
  */
 
-import { type Ado21, EMPTY_ADO } from "./ado-21.ts";
+import { type Ado2021State, EMPTY_ADO } from "./ado-21.ts";
 import type { Method } from "./ado-r.ts";
 
 export interface CondensedAdo {
@@ -22,7 +22,7 @@ export interface CondensedAdo {
   /** The number of the ADO's times that no pull has tried yet, or {@link UNLIMITED_PULL_TIMES}. */
   readonly left: number;
   /** The ADO with an empty log. The `method` of each cache is a pair: the state after the method, and its answer. */
-  readonly ado: Ado21;
+  readonly ado: Ado2021State;
   /** The clients that may still invoke at their position. Other clients in the tree can only push. */
   readonly invokers: readonly number[];
   /** How many methods each client in the tree has invoked since its pull, if a bound limits that. */
@@ -50,7 +50,7 @@ export function refillPullTimes(object: CondensedAdo, times: number): CondensedA
 }
 
 /** The owner of the latest time; 0 if there is none, or condensing has dropped it. */
-export function latestOwner({ ado }: CondensedAdo): number {
+export function latestAdoOwner({ ado }: CondensedAdo): number {
   return Math.max(0, ado.owners.at(-1)?.[1] ?? 0);
 }
 

@@ -5,7 +5,7 @@ import { type CacheId, cacheTime, childCacheId, NO_OWNER, parentCacheId } from "
 import type { Method } from "./ado-r.ts";
 import {
   type CondensedAdo,
-  latestOwner,
+  latestAdoOwner,
   type RemainingClientRights,
   UNLIMITED_PULL_TIMES,
 } from "./condensed.ts";
@@ -18,7 +18,7 @@ import {
   flattenUnpushableCaches,
   type InternedTreeNode,
 } from "./shared-caches.ts";
-import { hasClientPosition, type PullTarget, pullTargetsOf } from "./spots.ts";
+import { isClientInCacheTree, type PullTarget, pullTargetsOf } from "./spots.ts";
 
 /** An object that an operation has changed and that is not condensed yet. */
 export interface UncondensedAdo extends Pick<CachePruningFacts, "owner" | "open" | "canPush" | "rank"> {
@@ -74,7 +74,7 @@ export class AdoInterner {
     const before = this.of(object);
     const at = (client - 1) * CLAIMS.length + CLAIMS.indexOf(claim);
     before.claimed[at] ??=
-      before.owner === client || hasClientPosition(before.root, client)
+      before.owner === client || isClientInCacheTree(before.root, client)
         ? this.condense(before, client, claim)
         : before;
     return before.claimed[at];
@@ -102,15 +102,15 @@ export class AdoInterner {
       left === UNLIMITED_PULL_TIMES
         ? this.#caches.prune(flattenUnpushableCaches(pruned), committed, pruning)
         : pruned;
-    const isOwned = owner > 0 && (open > 0 || hasClientPosition(root, owner));
+    const isOwned = owner > 0 && (open > 0 || isClientInCacheTree(root, owner));
     return this.#intern({
       committed,
       left,
       open,
       owner: isOwned ? owner : 0,
       root,
-      invokers: invokers.filter((other) => hasClientPosition(root, other)),
-      invoked: object.invoked.filter(([other]) => hasClientPosition(root, other)),
+      invokers: invokers.filter((other) => isClientInCacheTree(root, other)),
+      invoked: object.invoked.filter(([other]) => isClientInCacheTree(root, other)),
     });
   }
 
@@ -159,7 +159,7 @@ export class AdoInterner {
         parentCacheId(id) === at ? [[client, cacheTime(id)] as const] : [],
       ),
     });
-    const owner = latestOwner(object);
+    const owner = latestAdoOwner(object);
     const open = ado.owners.length - (owner > 0 ? 1 : 0);
     const uncondensed = { committed: values.of(committed), left, open, owner, canPush: true, rank: sameTime };
     const shared = this.condense({ ...uncondensed, root: subtreeAt(""), invokers, invoked }, 0, "push");

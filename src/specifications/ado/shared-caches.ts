@@ -7,12 +7,12 @@ import { getOrCreate } from "../../base/get-or-create.ts";
 import { type InternedValue, ValueInterner } from "./known-values.ts";
 
 /** The clients positioned at one place, in ascending order, each with the time of its next cache. */
-export type ClientPositions = readonly (readonly [client: number, time: number])[];
+export type ClientsAtCacheNode = readonly (readonly [client: number, time: number])[];
 
 /** A node of the tree, which is the end of the log or a cache: its children, and the clients positioned at it. */
 export interface CacheTreeNode {
   readonly above: readonly CacheBranch[];
-  readonly next: ClientPositions;
+  readonly next: ClientsAtCacheNode;
 }
 
 export interface CacheBranch extends CacheTreeNode {
@@ -25,15 +25,15 @@ export interface CacheBranch extends CacheTreeNode {
 }
 
 /** An interned branch: equal branches share one such object. */
-export interface InternedBranch extends CacheBranch {
-  readonly above: readonly InternedBranch[];
+export interface InternedCacheBranch extends CacheBranch {
+  readonly above: readonly InternedCacheBranch[];
   readonly number: number;
   /** Its JSON, by which siblings are sorted. */
   readonly text: string;
 }
 
 export interface InternedTreeNode extends CacheTreeNode {
-  readonly above: readonly InternedBranch[];
+  readonly above: readonly InternedCacheBranch[];
 }
 
 /** The facts about an object that decide which parts of its tree are kept. */
@@ -56,7 +56,7 @@ export interface CachePruningFacts {
 
 export class CacheTreeInterner {
   readonly values = new ValueInterner();
-  readonly #branches = new Map<string, InternedBranch>();
+  readonly #branches = new Map<string, InternedCacheBranch>();
   #count = 0;
 
   /** Prunes the subtree of a place whose state is `state`. `isOwned`: the owner can push this cache or an ancestor. */
@@ -72,7 +72,7 @@ export class CacheTreeInterner {
       const keeps = invokers.includes(client) || (isOwned && client === owner);
       if (keeps && client !== dropped) next.push([client, rank(time)]);
     }
-    const above: InternedBranch[] = [];
+    const above: InternedCacheBranch[] = [];
     for (const cache of place.above) {
       const isPushed = canPush && cache.owner > 0;
       const left = this.prune(cache, cache.state, pruning, isOwned || isPushed);
@@ -113,7 +113,7 @@ export class CacheTreeInterner {
     answer,
     above,
     next,
-  }: InternedBranch | (CacheBranch & InternedTreeNode)): InternedBranch {
+  }: InternedCacheBranch | (CacheBranch & InternedTreeNode)): InternedCacheBranch {
     const numbers = above.map(({ number }) => number).join();
     const key = `${time} ${owner} ${state.number} ${answer.number} ${numbers} ${next.join()}`;
     return getOrCreate(this.#branches, key, () => {
@@ -145,13 +145,13 @@ export function flattenUnpushableCaches(root: CacheTreeNode): CacheTreeNode {
 }
 
 /** Sorts sibling branches, and drops duplicates and those that a sibling replaces. */
-function distinct(branches: readonly InternedBranch[]): InternedBranch[] {
+function distinct(branches: readonly InternedCacheBranch[]): InternedCacheBranch[] {
   const sorted = [...new Set(branches)].sort((a, b) => (a.text < b.text ? -1 : 1));
   return sorted.filter((branch) => !sorted.some((other) => other !== branch && replaces(other, branch)));
 }
 
 /** Whether `branch` is redundant: a pull that adopts it could adopt `other`, with the same state. */
-function replaces(other: InternedBranch, branch: InternedBranch): boolean {
+function replaces(other: InternedCacheBranch, branch: InternedCacheBranch): boolean {
   const isLeaf = branch.owner === 0 && branch.next.length === 0 && branch.above.length === 0;
   return isLeaf && other.owner === 0 && other.time <= branch.time && other.state === branch.state;
 }

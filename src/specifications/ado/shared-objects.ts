@@ -14,14 +14,14 @@ import {
 } from "./condensed.ts";
 import type { InternedValue } from "./known-values.ts";
 import { AdoInterner, type UncondensedAdo } from "./object-store.ts";
-import type { CacheBranch, CacheTreeNode, ClientPositions } from "./shared-caches.ts";
-import { clientPositionEntry, replaceCacheTreeNode } from "./spots.ts";
+import type { CacheBranch, CacheTreeNode, ClientsAtCacheNode } from "./shared-caches.ts";
+import { findClientAtCacheNode, replaceCacheTreeNode } from "./spots.ts";
 
 /** Gives the condensed object after an operation, for what the client may still do with it. */
-export type AdoForRemainingRights = (claim: RemainingClientRights) => CondensedAdo;
+export type CondenseAdoForClientRights = (claim: RemainingClientRights) => CondensedAdo;
 
 export interface AdoOperationOutcome {
-  readonly after: AdoForRemainingRights;
+  readonly after: CondenseAdoForClientRights;
   readonly seen: Method;
 }
 
@@ -97,7 +97,7 @@ export class InternedAdoOperations {
           next: [...next, [client, own]],
         }));
         const uncondensed: UncondensedAdo = { ...before, invoked, ...change, root };
-        const after: AdoForRemainingRights = (claim) =>
+        const after: CondenseAdoForClientRights = (claim) =>
           this.#store.condense(uncondensed, client, claim).plain;
         wins.push({ after, seen: state.value, at: id, skipped, owner: uncondensed.owner });
       }
@@ -129,7 +129,7 @@ export class InternedAdoOperations {
   }
 
   /** All outcomes of a failed pull by `client` that preempts the owner of the latest time. Each uses up 1 to `most` times. */
-  preempted(object: CondensedAdo, client: number, most = object.left): AdoForRemainingRights[] {
+  preempted(object: CondensedAdo, client: number, most = object.left): CondenseAdoForClientRights[] {
     const before = this.#store.of(object);
     return Array.from({ length: Math.min(before.left, most) }, (_, i) => {
       const spent = i + 1;
@@ -141,7 +141,7 @@ export class InternedAdoOperations {
 
   /** The state on which the client's next method would run; `undefined` if it cannot invoke. */
   stateForNext(object: CondensedAdo, client: number): Method | undefined {
-    return this.#store.of(object).spots.find(({ next }) => clientPositionEntry(next, client))?.state.value;
+    return this.#store.of(object).spots.find(({ next }) => findClientAtCacheNode(next, client))?.state.value;
   }
 
   /** Caches the result of `run`, which must depend only on the request and the state. */
@@ -157,11 +157,11 @@ export class InternedAdoOperations {
     state: Method,
     answer: Method,
     isCounted: boolean,
-  ): AdoForRemainingRights {
+  ): CondenseAdoForClientRights {
     const before = this.#store.of(object);
-    const { path, next } = before.spots.find((spot) => clientPositionEntry(spot.next, client))!;
+    const { path, next } = before.spots.find((spot) => findClientAtCacheNode(spot.next, client))!;
     const { values } = this.#store;
-    const own = clientPositionEntry(next, client)!;
+    const own = findClientAtCacheNode(next, client)!;
     const cache: CacheBranch = {
       time: own[1],
       owner: before.owner === client ? client : 0,
@@ -193,7 +193,7 @@ export class InternedAdoOperations {
           const open = before.open - cache.time;
           const rank = (time: number): number => Math.max(0, time - cache.time);
           const uncondensed = { ...before, committed: cache.state, root: cache, open, rank };
-          const after: AdoForRemainingRights = (claim) =>
+          const after: CondenseAdoForClientRights = (claim) =>
             this.#store.condense(uncondensed, client, claim).plain;
           found.push({ after, seen: cache.answer.value, count });
         }
@@ -209,7 +209,7 @@ export class InternedAdoOperations {
     const before = this.#store.of(object);
     const { values } = this.#store;
     const rename = (client: number): number => (client > 0 ? nameOf(client) : 0);
-    const renameAll = (next: ClientPositions): ClientPositions =>
+    const renameAll = (next: ClientsAtCacheNode): ClientsAtCacheNode =>
       next.map(([client, of]) => [rename(client), of] as const);
     const states = getOrCreate(this.#restated, restate, () => new Map<InternedValue, InternedValue>());
     const stateOf = (state: InternedValue): InternedValue =>
@@ -237,7 +237,7 @@ export class InternedAdoOperations {
 
 /** Adds one to the count of `client`. */
 function countInvocation(invoked: CondensedAdo["invoked"], client: number): CondensedAdo["invoked"] {
-  const count = clientPositionEntry(invoked, client)?.[1] ?? 0;
+  const count = findClientAtCacheNode(invoked, client)?.[1] ?? 0;
   const others = invoked.filter(([other]) => other !== client);
   return [...others, [client, count + 1] as const].sort(([a], [b]) => a - b);
 }

@@ -1,7 +1,7 @@
 /** State machine replication: the view of an ADO that shows only its committed methods. */
 
 import type { Explanation, Specification } from "../../modelling/model/property.ts";
-import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
 import type { Method } from "./ado-r.ts";
 
 /** The specification of a replicated log: a step appends one or more methods, and never removes any. */
@@ -13,7 +13,7 @@ export const smrSpecification: Specification<readonly Method[]> = {
 };
 
 function explainAppends(before: readonly Method[], after: readonly Method[]): Explanation {
-  const isPrefix = isSameData(before, after.slice(0, before.length));
+  const isPrefix = isSameJsonValue(before, after.slice(0, before.length));
   if (!isPrefix) return { why: `the log ${JSON.stringify(before)} is no prefix of ${JSON.stringify(after)}` };
   return { events: after.slice(before.length).map(() => "Append") };
 }

@@ -6,34 +6,41 @@
  */
 
 import {
-  type Ado21,
+  type Ado2021State,
   applyAdoInvoke,
   applyAdoPull,
   applyAdoPush,
   type CacheId,
+  clientNextCacheId,
   commitAdoBranch,
   EMPTY_ADO,
   lastCommittedCacheId,
-  nextCacheOf,
 } from "./ado-21.ts";
-import { type AdoR, type Position, persist, positionExists, roundAt, showPosition } from "./ado-r.ts";
+import {
+  type AdoR,
+  adoPositionText,
+  findAdoRound,
+  isPositionInAdoTree,
+  type Position,
+  persist,
+} from "./ado-r.ts";
 
 /** Replays rounds in ascending order on ADO-21. Returns the final state, or a message about the step that ADO-21 refuses. */
-export function replaySorted(rounds: AdoR): Ado21 | string {
+export function replaySorted(rounds: AdoR): Ado2021State | string {
   const caches = new Map<string, CacheId>();
   const cacheAt = (position: Position): CacheId => {
-    if (position.index > 0) return caches.get(showPosition(position))!;
-    return position.round === 0 ? "" : cacheAt(roundAt(rounds, position.round)!.parent);
+    if (position.index > 0) return caches.get(adoPositionText(position))!;
+    return position.round === 0 ? "" : cacheAt(findAdoRound(rounds, position.round)!.parent);
   };
   let ado = EMPTY_ADO;
   for (const { round, owner, parent, methods, committed } of rounds) {
     const refused = (what: string): string => `ADO-21, rounds in order: round ${round} cannot ${what}`;
-    const hasParent = parent.round < round && positionExists(rounds, parent);
+    const hasParent = parent.round < round && isPositionInAdoTree(rounds, parent);
     const pulled = hasParent ? applyAdoPull(ado, owner, round, cacheAt(parent)) : undefined;
-    if (pulled === undefined) return refused(`pull at ${showPosition(parent)}`);
+    if (pulled === undefined) return refused(`pull at ${adoPositionText(parent)}`);
     ado = pulled;
     for (const [i, method] of methods.entries()) {
-      caches.set(showPosition({ round, index: i + 1 }), nextCacheOf(ado, owner)!);
+      caches.set(adoPositionText({ round, index: i + 1 }), clientNextCacheId(ado, owner)!);
       const invoked = applyAdoInvoke(ado, owner, method);
       if (invoked === undefined) return refused(`invoke method ${i + 1}`);
       ado = invoked;
@@ -54,7 +61,7 @@ export function replaySorted(rounds: AdoR): Ado21 | string {
 }
 
 /** Commits only what a round adopted. The published ADO-21 has no such step: its push commits a method of the pusher. */
-function pushInherited(ado: Ado21, target: CacheId): Ado21 | undefined {
+function pushInherited(ado: Ado2021State, target: CacheId): Ado2021State | undefined {
   if (target === lastCommittedCacheId(ado)) return ado;
   return ado.tree.some(({ id }) => id === target) ? commitAdoBranch(ado, target) : undefined;
 }

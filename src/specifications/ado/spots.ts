@@ -2,7 +2,7 @@
 
 import { type CacheId, childCacheId } from "./ado-21.ts";
 import type { InternedValue } from "./known-values.ts";
-import type { CacheTreeNode, ClientPositions } from "./shared-caches.ts";
+import type { CacheTreeNode, ClientsAtCacheNode } from "./shared-caches.ts";
 
 export interface PullTarget extends CacheTreeNode {
   /** Empty for the end of the log. */
@@ -55,14 +55,15 @@ export function replaceCacheTreeNode<P extends CacheTreeNode>(
 }
 
 /** Whether the client has a position in the tree. */
-export function hasClientPosition({ above, next }: CacheTreeNode, client: number): boolean {
+export function isClientInCacheTree({ above, next }: CacheTreeNode, client: number): boolean {
   return (
-    clientPositionEntry(next, client) !== undefined || above.some((cache) => hasClientPosition(cache, client))
+    findClientAtCacheNode(next, client) !== undefined ||
+    above.some((cache) => isClientInCacheTree(cache, client))
   );
 }
 
 /** The entry of `client` in a list of pairs, if it has one. */
-export const clientPositionEntry = (
-  next: ClientPositions,
+export const findClientAtCacheNode = (
+  next: ClientsAtCacheNode,
   client: number,
-): ClientPositions[number] | undefined => next.find((one) => one[0] === client);
+): ClientsAtCacheNode[number] | undefined => next.find((one) => one[0] === client);

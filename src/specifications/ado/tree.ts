@@ -3,13 +3,13 @@
 import type { AdoCacheDrawing, AdoCacheTree } from "../../modelling/model/property.ts";
 import {
   type AdoR,
+  adoMethodText,
+  adoPositionText,
+  committedMethodsText,
+  findAdoRound,
+  isPositionInAdoTree,
   type Position,
-  positionExists,
-  roundAt,
-  showCommittedMethods,
-  showMethod,
-  showOwner,
-  showPosition,
+  roundOwnerText,
 } from "./ado-r.ts";
 
 /** The tree of the rounds. Index 0 of a round is its election. */
@@ -22,35 +22,35 @@ export function cacheTreeOfRounds(rounds: AdoR, answers: readonly string[] = [])
     parent: Position,
     rest: Pick<AdoCacheDrawing, "kind" | "owner" | "label">,
   ): AdoCacheDrawing => ({
-    id: showPosition(position),
-    parent: parent.round === 0 ? null : showPosition(parent),
+    id: adoPositionText(position),
+    parent: parent.round === 0 ? null : adoPositionText(parent),
     round: position.round,
-    isCommitted: committed.has(showPosition(position)),
+    isCommitted: committed.has(adoPositionText(position)),
     ...rest,
   });
   const caches = rounds.flatMap(({ round, owner: id, parent, methods }) => {
-    const owner = showOwner(id);
+    const owner = roundOwnerText(id);
     return [
       cache({ round, index: 0 }, parent, { kind: "election", owner, label: "" }),
       ...methods.map((method, i) =>
         cache(
           { round, index: i + 1 },
           { round, index: i },
-          { kind: "method", owner, label: showMethod(method) },
+          { kind: "method", owner, label: adoMethodText(method) },
         ),
       ),
     ];
   });
-  return { caches, log: showCommittedMethods(rounds), answers };
+  return { caches, log: committedMethodsText(rounds), answers };
 }
 
 /** The ids that a commit of `position` covers: all elections and methods on its branch that exist in the tree. */
 function committedUpTo(rounds: AdoR, position: Position): string[] {
   const covered = new Set<string>();
   let at = position;
-  while (at.round > 0 && positionExists(rounds, at) && !covered.has(showPosition(at))) {
-    for (let index = at.index; index >= 0; index--) covered.add(showPosition({ round: at.round, index }));
-    at = roundAt(rounds, at.round)!.parent;
+  while (at.round > 0 && isPositionInAdoTree(rounds, at) && !covered.has(adoPositionText(at))) {
+    for (let index = at.index; index >= 0; index--) covered.add(adoPositionText({ round: at.round, index }));
+    at = findAdoRound(rounds, at.round)!.parent;
   }
   return [...covered];
 }

@@ -2,7 +2,7 @@
 
 import { firstDefined } from "../../base/first-defined.ts";
 import { showValue } from "../../modelling/schema/drafts/errors.ts";
-import { type AdoR, type Method, type Position, type Round, showPosition } from "../ado/ado-r.ts";
+import { type AdoR, adoPositionText, type Method, type Position, type Round } from "../ado/ado-r.ts";
 
 /** The rounds of a cluster, and what its clients were told. */
 export interface AdoView {
@@ -52,7 +52,7 @@ function wrongRound(rounds: AdoR, i: number): string | undefined {
 /** Why a round's commit index is impossible; `undefined` if it is valid. */
 export function commitIndexProblem({ round, methods, committed }: Round): string | undefined {
   if (committed <= methods.length) return undefined;
-  return `${showPosition({ round, index: committed })} is committed, and round ${round} has ${methods.length} methods`;
+  return `${adoPositionText({ round, index: committed })} is committed, and round ${round} has ${methods.length} methods`;
 }
 
 function wrongList(value: unknown, path: string): string | undefined {

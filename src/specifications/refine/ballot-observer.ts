@@ -11,23 +11,23 @@
  * one by one, and may still lose the others. Such entries wait for the next push, and every later round must have them.
  */
 
-import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
+  adoMethodText,
   apply,
   branch,
+  findAdoRound,
   type Position,
   type Round,
-  roundAt,
-  showMethod,
-  showOwner,
+  roundOwnerText,
 } from "../ado/ado-r.ts";
 import { countProposedSlots, NO_TERM, paxosEntry } from "./ballot-report.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import { methodOfEntry, NO_OP, type Observed, showEntries, withPropertyViolation } from "./observed.ts";
 import {
-  checkLearners,
-  observeApplied,
+  checkLearnerAgreement,
+  observeAppliedEntries,
   observeCommitted,
   recordCommitViolation,
 } from "./observed-commits.ts";
@@ -57,7 +57,7 @@ interface Proposer {
 export function observePaxosNode(before: Observed, node: number, seen: Observation): Observed {
   const { term = 0, compacted = 0, acceptedIn = 0, proposedIn, proposedLog } = seen;
   const led = proposedIn ?? (seen.leads ? term : undefined);
-  const who = showOwner(node);
+  const who = roundOwnerText(node);
   // A leader can commit and compact in one step.
   const known = compacted > before.committed.length ? logOf(before.rounds, led ?? term) : before.committed;
   if (compacted > known.length) {
@@ -90,14 +90,14 @@ export function observePaxosNode(before: Observed, node: number, seen: Observati
       "log-match",
       `${who} holds ${unproposed} (it is no branch of the ADO)`,
     );
-  return checkLearners(observeApplied(observed, node, { ...seen, log }));
+  return checkLearnerAgreement(observeAppliedEntries(observed, node, { ...seen, log }));
 }
 
 /** Pulls the round of a leader, and invokes what it has proposed. */
 function observeProposer(before: Observed, leader: Proposer): Observed {
   const { node: owner, term, proposals, isLearnt } = leader;
   const { rounds } = before;
-  const was = roundAt(rounds, term);
+  const was = findAdoRound(rounds, term);
   const proposed = was?.owner === owner ? logOf(rounds, term) : [];
   // A leader that does not know of its successor may learn a value in place of the one that it has proposed.
   const log = proposals.map((entry, i) => (isLearnt(i) && proposed[i]) || entry);
@@ -106,7 +106,7 @@ function observeProposer(before: Observed, leader: Proposer): Observed {
   const methods = log.slice(logTo(rounds, parent).length).map(methodOfEntry);
   const round: Round = { round: term, owner, parent, methods, committed: was?.committed ?? -1 };
   const next = [...rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
-  const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
+  const what = `${roundOwnerText(owner)} leads term ${term} with the log ${showEntries(log)}`;
   const lacked = before.waiting
     ?.filter((one) => one.round < term)
     .map(({ count }) => before.committed.slice(0, count))
@@ -132,7 +132,7 @@ function latestPrefix(rounds: AdoR, term: number, log: readonly Entry[]): Positi
   );
   if (found === undefined) return { round: 0, index: 0 };
   const rest = log.slice(logTo(rounds, found.parent).length).map(methodOfEntry);
-  const differsAt = found.methods.findIndex((method, i) => !isSameData(method, rest[i]));
+  const differsAt = found.methods.findIndex((method, i) => !isSameJsonValue(method, rest[i]));
   return { round: found.round, index: differsAt < 0 ? found.methods.length : differsAt };
 }
 
@@ -140,7 +140,7 @@ function latestPrefix(rounds: AdoR, term: number, log: readonly Entry[]): Positi
 function observeDecision(before: Observed, acceptor: Acceptor, decided: readonly Entry[]): Observed {
   const { rounds, committed } = before;
   if (decided.length <= committed.length) return before;
-  const what = `${showOwner(acceptor.node)} commits ${showEntries(decided)}`;
+  const what = `${roundOwnerText(acceptor.node)} commits ${showEntries(decided)}`;
   // The learner of a slot need not have promised the ballot that has chosen it.
   const highest = typeof acceptor.acceptedIn === "number" ? acceptor.term : Infinity;
   const holders = rounds.filter(({ round }) => round <= highest && startsWith(logOf(rounds, round), decided));
@@ -168,7 +168,7 @@ function commitIn(
   );
   if (lacking === undefined)
     return { ...before, waiting: [...(before.waiting ?? []), { round, count: decided.length }] };
-  const leader = `${showOwner(lacking.owner)} was elected for term ${lacking.round}`;
+  const leader = `${roundOwnerText(lacking.owner)} was elected for term ${lacking.round}`;
   return withPropertyViolation(before, "refines-ado", `${what}, but ${leader} without these entries`);
 }
 
@@ -180,7 +180,7 @@ function whatNoLeaderProposed(
 ): string | undefined {
   const blame = (ballot: number): string => {
     const accepted = `as accepted in term ${ballot}`;
-    if (roundAt(rounds, ballot)) return `${accepted}, whose leader has not proposed that`;
+    if (findAdoRound(rounds, ballot)) return `${accepted}, whose leader has not proposed that`;
     const wasLed = strays.some(({ round }) => round === ballot);
     return `${accepted}, which ${wasLed ? "has no valid leader" : "no node was seen to lead"}`;
   };
@@ -200,18 +200,18 @@ function whatNoLeaderProposed(
   const at = log.findIndex((entry, i) => i >= decided && entry.term === NO_TERM && !isProposed(entry, i));
   return at < 0
     ? undefined
-    : `${showMethod(methodOfEntry(log[at]!))} at index ${at + 1} ${blame(acceptedIn[at]!)}`;
+    : `${adoMethodText(methodOfEntry(log[at]!))} at index ${at + 1} ${blame(acceptedIn[at]!)}`;
 }
 
 const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
-  isSameData(log.slice(0, first.length).map(methodOfEntry), first.map(methodOfEntry));
+  isSameJsonValue(log.slice(0, first.length).map(methodOfEntry), first.map(methodOfEntry));
 
 const logTo = (rounds: AdoR, end: Position): Entry[] =>
   branch(rounds, end).map((method) => paxosEntry(method === NO_OP ? null : method));
 
 /** All that the leader of a round has adopted and invoked; empty if nobody has led it. */
 function logOf(rounds: AdoR, round: number): Entry[] {
-  const found = roundAt(rounds, round);
+  const found = findAdoRound(rounds, round);
   return found ? logTo(rounds, { round, index: found.methods.length }) : [];
 }
 

@@ -3,8 +3,8 @@
  * lost yet; or the view is likely wrong. For a broken rule it adds why the rule matters, and which property looks for a loss.
  */
 
-import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { branch, showOwner } from "../ado/ado-r.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
+import { branch, roundOwnerText } from "../ado/ado-r.ts";
 import type { AdoView } from "./ado-view.ts";
 import { NO_TERM } from "./ballot-report.ts";
 import { describeLostCommit, roundTreeProblem } from "./keeps-commits.ts";
@@ -82,7 +82,7 @@ function brokenRule(why: string, lossProperty: string | undefined): string[] {
 }
 
 /** The sentence that blames a written view for a reason; none if the protocol is the likelier cause. */
-export function faultyViewAdvice(why: string): string[] {
+export function adoViewMistakeAdvice(why: string): string[] {
   const advice = lookUp(MISTAKES, why);
   return advice === undefined ? [] : [`${VIEW_IS_WRONG}: ${advice}.`];
 }
@@ -93,7 +93,7 @@ export function diagnoseRefusedStep(
   [before, after]: readonly [AdoView, AdoView],
   lossProperty: string | undefined,
 ): string[] {
-  const blame = faultyViewAdvice(why);
+  const blame = adoViewMistakeAdvice(why);
   if (blame.length > 0) return blame;
   const senseless = roundTreeProblem(after) ?? roundTreeProblem(before);
   if (senseless !== undefined) return [`${VIEW_IS_WRONG}: ${senseless}.`];
@@ -150,9 +150,9 @@ function isLackedByLatestLeader(why: string, { rounds, strays, committed }: Obse
     return Number(term) >= latest.round && !log.startsWith(`${start}]`) && !log.startsWith(`${start}, `);
   }
   const [, node, held] = /^(n\d+) has committed \d+ entries, and holds only (\d+)$/.exec(why) ?? [];
-  if (node !== undefined) return node === showOwner(latest.owner) && Number(held) < committed.length;
+  if (node !== undefined) return node === roundOwnerText(latest.owner) && Number(held) < committed.length;
   const last = rounds.at(-1);
   if (last === undefined || !/^n\d+ commits .* was elected for term /s.test(why)) return false;
   const methods = branch(rounds, { round: last.round, index: last.methods.length });
-  return !isSameData(methods.slice(0, committed.length), committed.map(methodOfEntry));
+  return !isSameJsonValue(methods.slice(0, committed.length), committed.map(methodOfEntry));
 }

@@ -1,6 +1,6 @@
 /** Completes an objection of the observer, which says what happened, with the rule that it breaks. */
 
-import { ruleRequirementFor } from "./explain-refinement.ts";
+import { adoRuleTextForRefusal } from "./explain-refinement.ts";
 
 /** The observer's own rules, by the reasons that it gives for them. */
 const DEMANDS: readonly (readonly [reason: RegExp, demand: string])[] = [
@@ -83,7 +83,7 @@ export function explainObserverViolation(why: string): string[] | undefined {
 function splitAtFormula(why: string): readonly [happened: string, demand: string] | undefined {
   if (!why.endsWith(")")) return undefined;
   for (const { index } of why.matchAll(/ \((?=PullPre|PushPre|InvokePre|round |the |a )/g)) {
-    const demand = ruleRequirementFor(why.slice(index + 2, -1));
+    const demand = adoRuleTextForRefusal(why.slice(index + 2, -1));
     if (demand !== undefined) return [why.slice(0, index), demand.replaceAll(/\bround\b/g, "term")];
   }
   return undefined;

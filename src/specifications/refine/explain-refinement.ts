@@ -4,15 +4,15 @@
  * table in this file recognizes a formula once, when a trace is built.
  */
 
-import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
+  adoMethodText,
   branch,
+  findAdoRound,
   type Method,
   type Position,
-  roundAt,
-  showMethod,
-  showOwner,
+  roundOwnerText,
 } from "../ado/ado-r.ts";
 import { replaceNodeNamePrefix } from "./node-names.ts";
 
@@ -97,7 +97,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^PushPre: later owner of round (\d+) adopted \(\d+,\d+\) < \((\d+),(\d+)\)$/,
     happened({ after }, [later, round, index]) {
-      const [start, commit] = contrastLogs(after, roundAt(after, later)!.parent, { round, index });
+      const [start, commit] = contrastLogs(after, findAdoRound(after, later)!.parent, { round, index });
       return [
         `Round ${round} commits ${commit}, but round ${later} has already started from ${start}.`,
         ...hintForZeroCommit(after, index),
@@ -113,7 +113,7 @@ const RULES: readonly Rule[] = [
   {
     reason: /^the owner of round (\d+) changed$/,
     happened(rounds, [round]) {
-      const [was, is] = roundBeforeAndAfter(rounds, round).map(({ owner }) => showOwner(owner));
+      const [was, is] = roundBeforeAndAfter(rounds, round).map(({ owner }) => roundOwnerText(owner));
       return [
         replaceNodeNamePrefix(`${is} leads round ${round}, which ${was} has won before.`, rounds.prefix),
       ];
@@ -139,9 +139,9 @@ const RULES: readonly Rule[] = [
         Method[],
         Method[],
       ];
-      const at = was.findIndex((method, i) => i >= is.length || !isSameData(method, is[i]));
-      const fate = at < is.length ? `is now ${showMethod(is[at]!)}` : "is gone";
-      return [`Entry ${at + 1} of round ${round} was ${showMethod(was[at]!)}, and ${fate}.`];
+      const at = was.findIndex((method, i) => i >= is.length || !isSameJsonValue(method, is[i]));
+      const fate = at < is.length ? `is now ${adoMethodText(is[at]!)}` : "is gone";
+      return [`Entry ${at + 1} of round ${round} was ${adoMethodText(was[at]!)}, and ${fate}.`];
     },
     demand: "A leader may only append to the log of its round (refines-ado).",
   },
@@ -248,7 +248,7 @@ export function explainRefinementFailure(why: string, rounds: RoundsBeforeAndAft
 }
 
 /** What the rule demands that gives this reason; `undefined` if there is none. */
-export const ruleRequirementFor = (why: string): string | undefined =>
+export const adoRuleTextForRefusal = (why: string): string | undefined =>
   RULES.find(({ reason }) => reason.test(why))?.demand;
 
 /**
@@ -265,12 +265,12 @@ function hintForZeroCommit(rounds: AdoR, index: number): string[] {
 /** The first round after `least` that the step has pulled with this parent. */
 function newRoundAt({ before, after }: RoundsBeforeAndAfter, parent: Position, least = 0): number {
   return after.find(
-    (one) => one.round > least && !roundAt(before, one.round) && isSameData(one.parent, parent),
+    (one) => one.round > least && !findAdoRound(before, one.round) && isSameJsonValue(one.parent, parent),
   )!.round;
 }
 
 const roundBeforeAndAfter = ({ before, after }: RoundsBeforeAndAfter, round: number) =>
-  [roundAt(before, round)!, roundAt(after, round)!] as const;
+  [findAdoRound(before, round)!, findAdoRound(after, round)!] as const;
 
 const entryCountText = (count: number): string => ["no entry", "one entry"][count] ?? `${count} entries`;
 
@@ -279,15 +279,15 @@ const positionText = ({ round, index }: Position): string =>
 
 /** Describes a position that is not in the tree: `entry 2 of round 1, but that round has appended one entry`. */
 function missingPositionText(rounds: AdoR, position: Position): string {
-  const { length } = roundAt(rounds, position.round)?.methods ?? {};
+  const { length } = findAdoRound(rounds, position.round)?.methods ?? {};
   if (length === undefined) return `${positionText(position)}, which does not exist`;
   return `${positionText(position)}, but that round has appended ${entryCountText(length)}`;
 }
 
 /** Names an entry by its position and its method: `entry 1 of round 2 (v1)`. */
 function entryText(rounds: AdoR, position: Position): string {
-  const method = roundAt(rounds, position.round)?.methods[position.index - 1];
-  return positionText(position) + (method === undefined ? "" : ` (${showMethod(method)})`);
+  const method = findAdoRound(rounds, position.round)?.methods[position.index - 1];
+  return positionText(position) + (method === undefined ? "" : ` (${adoMethodText(method)})`);
 }
 
 /** The entries up to a position; `undefined` if a broken view has no such branch. */
@@ -307,7 +307,7 @@ export function logText(log: readonly Method[] | undefined): string {
   if (log === undefined) return "a log that does not exist";
   if (log.length === 0) return "the empty log";
   const earlier = log.length > SHOWN_ENTRIES ? [`… ${log.length - SHOWN_ENTRIES} more`] : [];
-  return `[${[...earlier, ...log.slice(-SHOWN_ENTRIES).map(showMethod)].join(", ")}]`;
+  return `[${[...earlier, ...log.slice(-SHOWN_ENTRIES).map(adoMethodText)].join(", ")}]`;
 }
 
 /** Shows the log up to a position, and the position: `[v1] (at entry 1 of round 2)`. */
@@ -321,7 +321,7 @@ const logWithPosition = (rounds: AdoR, position: Position): string =>
  */
 function contrastLogs(rounds: AdoR, start: Position, commit: Position): [string, string] {
   const [adopted, committed] = [logAt(rounds, start), logAt(rounds, commit)];
-  return isSameData(adopted?.slice(0, committed?.length), committed)
+  return isSameJsonValue(adopted?.slice(0, committed?.length), committed)
     ? [logWithPosition(rounds, start), logWithPosition(rounds, commit)]
     : [logText(adopted), logText(committed)];
 }

@@ -11,9 +11,9 @@ import type {
 } from "../../modelling/model/violation.ts";
 import { type AdoView, isAdoView } from "./ado-view.ts";
 import {
+  adoViewMistakeAdvice,
   diagnoseObserverViolation,
   diagnoseRefusedStep,
-  faultyViewAdvice,
   unledLogAdvice,
 } from "./diagnosis.ts";
 import { explainObserverViolation } from "./explain-objection.ts";
@@ -81,7 +81,7 @@ function explainByReason(
     const diagnosis =
       one === property && !isCompanionProperty(one)
         ? diagnoseRefusedStep(why, views, companionPropertyName(instance.properties, one))
-        : faultyViewAdvice(why);
+        : adoViewMistakeAdvice(why);
     return [...explanation, ...diagnosis];
   }
   return undefined;

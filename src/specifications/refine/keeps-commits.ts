@@ -5,8 +5,8 @@
 
 import { firstDefined } from "../../base/first-defined.ts";
 import type { Specification } from "../../modelling/model/property.ts";
-import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { branch, type Method, positionExists, whyAdoBranchIsBroken } from "../ado/ado-r.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
+import { branch, isPositionInAdoTree, type Method, whyAdoBranchIsBroken } from "../ado/ado-r.ts";
 import { type AdoView, adoViewShapeProblem, commitIndexProblem } from "./ado-view.ts";
 import { logText } from "./explain-refinement.ts";
 
@@ -50,7 +50,7 @@ export function describeLostCommit(before: AdoView, after: AdoView): string | un
   const log = latest ? branch(after.rounds, { round: latest.round, index: latest.methods.length }) : [];
   const lost = [before, after]
     .flatMap(committedLogsOf)
-    .find((committed) => !isSameData(committed, log.slice(0, committed.length)));
+    .find((committed) => !isSameJsonValue(committed, log.slice(0, committed.length)));
   if (lost === undefined) return undefined;
   const holder = latest
     ? `the latest leader, of round ${latest.round}, has ${logText(log)}`
@@ -64,6 +64,6 @@ function committedLogsOf({ rounds, answers }: AdoView): Method[][] {
     ...rounds.map(({ round, committed }) => ({ round, index: committed })),
     ...answers.map(({ at }) => at),
   ]
-    .filter((position) => positionExists(rounds, position))
+    .filter((position) => isPositionInAdoTree(rounds, position))
     .map((position) => branch(rounds, position));
 }

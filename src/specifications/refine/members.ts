@@ -1,6 +1,6 @@
 /** The members of a cluster as one node sees them, and their quorums. */
 
-import { showOwner } from "../ado/ado-r.ts";
+import { roundOwnerText } from "../ado/ado-r.ts";
 
 /** The configuration on which a node acts. Nodes are numbered from 0. */
 export interface Members {
@@ -13,7 +13,7 @@ export interface Members {
 }
 
 /** The members in an observation. A field `members` without `voters` means something else to the harness, and is ignored. */
-export function membersOf({ members }: { readonly members?: unknown }): Members | undefined {
+export function observedMembershipOf({ members }: { readonly members?: unknown }): Members | undefined {
   const isOurs = typeof members === "object" && members !== null && "voters" in members;
   return isOurs ? (members as Members) : undefined;
 }
@@ -58,7 +58,7 @@ export function quorumsOverlap(one: Members, other: Members, sizeOf: (voters: nu
 }
 
 /** `{n1, n2} joint with {n1, n3}, learners {n4}` */
-export function showMembers({ voters, outgoing, learners }: Members): string {
-  const show = (nodes: readonly number[]): string => `{${nodes.map(showOwner).join(", ")}}`;
+export function showMembership({ voters, outgoing, learners }: Members): string {
+  const show = (nodes: readonly number[]): string => `{${nodes.map(roundOwnerText).join(", ")}}`;
   return `${show(voters)}${outgoing ? ` joint with ${show(outgoing)}` : ""}${learners ? `, learners ${show(learners)}` : ""}`;
 }

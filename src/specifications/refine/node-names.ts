@@ -5,7 +5,7 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { StepLabel } from "../../modelling/model/plain.ts";
-import { roundAt } from "../ado/ado-r.ts";
+import { findAdoRound } from "../ado/ado-r.ts";
 import { isAdoView } from "./ado-view.ts";
 
 /** Matches a log or a text in quotes, whose values are left alone, or else the name of a node. */
@@ -38,7 +38,7 @@ export function inferOwnerNamePrefix(
       Array.isArray(label.choice[name]) ? [] : domain.nodesIn(label.choice[name]),
     );
     return after.rounds
-      .filter(({ round }) => !roundAt(before.rounds, round))
+      .filter(({ round }) => !findAdoRound(before.rounds, round))
       .map(({ owner }) => nodes.flatMap((node) => new RegExp(`^(\\D+)${owner + 1}$`).exec(node)?.[1] ?? []));
   });
   const common = new Set(some.filter((prefix) => others.every((prefixes) => prefixes.includes(prefix))));

@@ -5,7 +5,7 @@ import { closestSpelling } from "../../base/suggestion.ts";
 import { noSuchFieldError } from "../../modelling/schema/drafts/errors.ts";
 import type { Method } from "../ado/ado-r.ts";
 import { hasPaxosReport, type PaxosReport, readPaxosReport } from "./ballot-report.ts";
-import { type Members, membersOf } from "./members.ts";
+import { type Members, observedMembershipOf } from "./members.ts";
 import { requireWholeNumber, throwInvalidField } from "./refusals.ts";
 
 /** A node as its own code sees it. All fields are optional, and further fields show in traces and properties. */
@@ -72,7 +72,7 @@ export function asObservation(given: unknown, nodes: number): Observation {
   for (const [name, value] of own) refuseNearMiss(name, value, fields);
   const known = Object.entries({ term, leads, log: entries, compacted, committed, applied });
   const seen = Object.fromEntries([...known, ...own].filter(([, value]) => value !== undefined));
-  const members = membersOf(fields);
+  const members = observedMembershipOf(fields);
   if (members === undefined) return seen;
   if (applied !== undefined && committed === undefined)
     throw new TypeError("an observation with members needs committed, since applied may lag behind a change");

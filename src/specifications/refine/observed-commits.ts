@@ -3,9 +3,9 @@
  * step.
  */
 
-import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { type Method, showMethod, showOwner } from "../ado/ado-r.ts";
-import { isQuorum, showMembers } from "./members.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
+import { adoMethodText, type Method, roundOwnerText } from "../ado/ado-r.ts";
+import { isQuorum, showMembership } from "./members.ts";
 import type { Entry, Observation } from "./observation.ts";
 import { type Observed, showEntries, showEntry, withPropertyViolation } from "./observed.ts";
 
@@ -29,7 +29,7 @@ export function observeCommitted(before: Observed, node: number, committed: read
   const [is, was] = [committed, before.committed].map((entries) => showEntry(entries[at]!));
   return recordCommitViolation(
     before,
-    `two values are committed at index ${at + 1}: ${was}, and ${is} at ${showOwner(node)}`,
+    `two values are committed at index ${at + 1}: ${was}, and ${is} at ${roundOwnerText(node)}`,
   );
 }
 
@@ -37,10 +37,10 @@ export function observeCommitted(before: Observed, node: number, committed: read
  * Compares what a node has applied with the committed entries or, if it shows no log, with what others have applied.
  * The log must include the compacted entries.
  */
-export function observeApplied(before: Observed, node: number, seen: Observation): Observed {
+export function observeAppliedEntries(before: Observed, node: number, seen: Observation): Observed {
   const { applied = 0, log } = seen;
   const { committed } = before;
-  const has = `${showOwner(node)} has applied`;
+  const has = `${roundOwnerText(node)} has applied`;
   if (typeof applied === "number") {
     if (log === undefined) return before;
     if (applied > committed.length)
@@ -70,7 +70,7 @@ export function observeApplied(before: Observed, node: number, seen: Observation
 }
 
 /** Compares what nodes without a log have applied with what the others have committed. Either may be ahead, as learners are in Paxos. */
-export function checkLearners(observed: Observed): Observed {
+export function checkLearnerAgreement(observed: Observed): Observed {
   const { applied } = observed;
   const values = valuesIn(observed.committed);
   if (firstDifference(applied, values) < 0) return observed;
@@ -87,19 +87,19 @@ const valuesIn = (entries: readonly Entry[]): Method[] =>
 const showValue = (value: Method): string =>
   typeof value === "string" && /^(?:$|[-\d"[{]|(?:true|false|null)$)|, /.test(value)
     ? JSON.stringify(value)
-    : showMethod(value);
+    : adoMethodText(value);
 
 const showValues = (values: readonly Method[]): string => `[${values.map(showValue).join(", ")}]`;
 
 /** The first index at which both lists have an item and these differ; −1 if one is a prefix of the other. */
 function firstDifference<T>(a: readonly T[], b: readonly T[]): number {
-  return a.findIndex((item, i) => i < b.length && !isSameData(item, b[i]));
+  return a.findIndex((item, i) => i < b.length && !isSameJsonValue(item, b[i]));
 }
 
 /** Whether a node holds the committed entries. One that cannot be observed, because it is down, counts as one that does. */
 export function hasCommittedEntries(seen: Observation | undefined, committed: readonly Entry[]): boolean {
   const { log = [], compacted = 0 } = seen ?? {};
-  return seen === undefined || committed.slice(compacted).every((entry, i) => isSameData(entry, log[i]));
+  return seen === undefined || committed.slice(compacted).every((entry, i) => isSameJsonValue(entry, log[i]));
 }
 
 /**
@@ -127,7 +127,7 @@ function isEachSlotHeld(
   const holdersOf = (entry: Entry, i: number): boolean[] =>
     nodes.map((seen) => {
       const { log = [], compacted = 0 } = seen ?? {};
-      return seen === undefined || i < compacted || isSameData(entry, log[i - compacted]);
+      return seen === undefined || i < compacted || isSameJsonValue(entry, log[i - compacted]);
     });
   return (
     nodes.some((seen) => Array.isArray(seen?.acceptedIn)) &&
@@ -144,10 +144,10 @@ export function checkCommitQuorum(
   const { committed, committedBy } = observed;
   const holds = nodes.map((seen) => hasCommittedEntries(seen, committed));
   if (isHeldByQuorum(observed, holds, quorum) || isEachSlotHeld(observed, nodes, quorum)) return observed;
-  const holders = holds.flatMap((isHolder, node) => (isHolder ? showOwner(node) : []));
+  const holders = holds.flatMap((isHolder, node) => (isHolder ? roundOwnerText(node) : []));
   const held = holders.length === 0 ? "no node holds it" : `it is held only by ${holders.join(" and ")}`;
   const among =
-    committedBy === undefined ? "" : ` among the voters ${committedBy.map(showMembers).join(" or ")}`;
+    committedBy === undefined ? "" : ` among the voters ${committedBy.map(showMembership).join(" or ")}`;
   return withPropertyViolation(
     observed,
     "committed-on-quorum",

@@ -6,9 +6,9 @@
  * shows in that a leader's log and voters change in one step.
  */
 
-import { distinctByJson, isSameData } from "../../modelling/schema/plain/same.ts";
-import { roundAt, showOwner } from "../ado/ado-r.ts";
-import { largerQuorumSize, type Members, quorumsOverlap, showMembers } from "./members.ts";
+import { distinctByJson, isSameJsonValue } from "../../modelling/schema/plain/same.ts";
+import { findAdoRound, roundOwnerText } from "../ado/ado-r.ts";
+import { largerQuorumSize, type Members, quorumsOverlap, showMembership } from "./members.ts";
 import type { Entry } from "./observation.ts";
 import { type FormerConfiguration, type Observed, withPropertyViolation } from "./observed.ts";
 import { logEntriesUpTo } from "./observed-rounds.ts";
@@ -29,15 +29,15 @@ export interface NodeStateAfterStep {
  * @param before the observer before it saw the node
  * @param after the observer that has seen the node's log and what it has committed
  */
-export function observeMembers(before: Observed, after: Observed, member: NodeStateAfterStep): Observed {
+export function observeMembership(before: Observed, after: Observed, member: NodeStateAfterStep): Observed {
   const { node, term, leads, members } = member;
   const now = withoutLearners(members);
   const { configurations: known = [], changes = [] } = before;
   const earlier = known[node] ?? now;
   const length = Math.max(known.length, node + 1);
   const configurations = Array.from({ length }, (_, at) => (at === node ? now : (known[at] ?? null)));
-  const round = roundAt(before.rounds, term);
-  const hasLeft = round?.owner === node && !leads && !isSameData(earlier, now);
+  const round = findAdoRound(before.rounds, term);
+  const hasLeft = round?.owner === node && !leads && !isSameJsonValue(earlier, now);
   const held = hasLeft && logEntriesUpTo(before.rounds, { round: term, index: round.methods.length });
   const observed: Observed = {
     ...trackFormerConfigurations(after, held ? [{ members: earlier, count: held.length }] : []),
@@ -51,7 +51,7 @@ export function observeMembers(before: Observed, after: Observed, member: NodeSt
   const elected = round
     ? observed
     : objectToRefinement(observed, objectionToElection(before, member, [earlier, now]));
-  if (isSameData(earlier, now)) return elected;
+  if (isSameJsonValue(earlier, now)) return elected;
   const inherited = member.log.findLastIndex((entry) => entry.term !== term) + 1;
   const settled = Math.max(inherited + (round?.methods.length ?? 0), after.committed.length);
   return observeChange(elected, member, { from: earlier, to: now, index: settled + 1 });
@@ -107,7 +107,7 @@ function objectionToElection(
   const meetsCommit = (one: Members): boolean =>
     committing.some((other) => quorumsOverlap(one, other, largerQuorumSize(quorum)));
   if (committing.length === 0 || electing.some(meetsCommit)) return undefined;
-  return `${showOwner(node)} wins term ${term} among the voters ${showMembers(electing[0] ?? acted[0]!)}, but index ${committed.length} was committed among ${showMembers(committing[0]!)}, and their quorums need not share a node (Adore's R1)`;
+  return `${roundOwnerText(node)} wins term ${term} among the voters ${showMembership(electing[0] ?? acted[0]!)}, but index ${committed.length} was committed among ${showMembership(committing[0]!)}, and their quorums need not share a node (Adore's R1)`;
 }
 
 interface Change {
@@ -124,7 +124,7 @@ function observeChange(
   { from, to, index }: Change,
 ): Observed {
   const { committed, changes = [] } = observed;
-  const what = `${showOwner(node)} changes the voters from ${showMembers(from)} to ${showMembers(to)} in term ${term}`;
+  const what = `${roundOwnerText(node)} changes the voters from ${showMembership(from)} to ${showMembership(to)} in term ${term}`;
   if (!quorumsOverlap(from, to, largerQuorumSize(quorum)))
     return objectToRefinement(observed, `${what}, but their quorums need not share a node (Adore's R1)`);
   if (index > log.length) return observed;

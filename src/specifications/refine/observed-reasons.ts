@@ -7,11 +7,11 @@
 import {
   type AdoR,
   comparePositions,
+  findAdoRound,
+  isPositionInAdoTree,
   type Position,
-  positionExists,
   type Round,
-  roundAt,
-  showOwner,
+  roundOwnerText,
 } from "../ado/ado-r.ts";
 import type { Entry } from "./observation.ts";
 import { showEntries, showEntry } from "./observed.ts";
@@ -29,16 +29,16 @@ export function whyLeaderIsRefused(
   log: readonly Entry[],
 ): string {
   const { round: term, owner, parent } = wanted;
-  const was = roundAt(rounds, term);
+  const was = findAdoRound(rounds, term);
   if (was !== undefined) {
-    if (was.owner !== owner) return `${showOwner(was.owner)} was elected for that term already`;
+    if (was.owner !== owner) return `${roundOwnerText(was.owner)} was elected for that term already`;
     if (comparePositions(was.parent, parent) !== 0)
       return `it was elected for that term with ${showEntries(logTo(was.parent))}`;
     const own = firstLacking(log, logTo({ round: term, index: was.methods.length }));
     return `it no longer has ${own ?? "all entries"}, which it appended in that term`;
   }
   if (parent.round > term) return `that log has an entry of the later term ${parent.round}`;
-  if (!positionExists(rounds, parent))
+  if (!isPositionInAdoTree(rounds, parent))
     return `no leader of term ${parent.round} has appended all of these entries`;
   const commits = rounds.flatMap(({ round, committed: index }) =>
     round < term && index >= 0 ? { round, index } : [],
@@ -61,7 +61,7 @@ export function whyCommitIsRefused(
   if (later === undefined) return `the leader of term ${at.round} could not commit that`;
   const lacking = firstLacking(logTo(later.parent), committed);
   const how = lacking === undefined ? "with an older log" : `without ${lacking}`;
-  return `${showOwner(later.owner)} was elected for term ${later.round} ${how}`;
+  return `${roundOwnerText(later.owner)} was elected for term ${later.round} ${how}`;
 }
 
 /** `the entry 1:r1 at index 1`; `undefined` if the log begins with all these entries. */

@@ -4,18 +4,18 @@
  * the rounds stay as they were.
  */
 
-import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
   apply,
   best,
-  branchPositions,
   comparePositions,
+  findAdoRound,
+  isPositionInAdoTree,
   type Position,
-  positionExists,
+  positionsFromRoot,
   type Round,
-  roundAt,
-  showOwner,
+  roundOwnerText,
 } from "../ado/ado-r.ts";
 import type { Entry } from "./observation.ts";
 import { methodOfEntry, NO_OP, type Observed, showEntries, withPropertyViolation } from "./observed.ts";
@@ -39,7 +39,7 @@ export const NOT_IN_ADO_TREE_MESSAGE = "no valid leader had these entries (they 
 export function observeLeader(before: Observed, leader: NodeWithLog): Observed {
   const { node: owner, term, log } = leader;
   const adopted = log.slice(0, log.findLastIndex((entry) => entry.term !== term) + 1);
-  const was = roundAt(before.rounds, term);
+  const was = findAdoRound(before.rounds, term);
   const isKnown = was !== undefined && isBranchUpTo(before.rounds, was.parent, adopted);
   const round: Round = {
     round: term,
@@ -49,7 +49,7 @@ export function observeLeader(before: Observed, leader: NodeWithLog): Observed {
     committed: was?.committed ?? -1,
   };
   const rounds = [...before.rounds.filter((other) => other !== was), round].sort((a, b) => a.round - b.round);
-  const what = `${showOwner(owner)} leads term ${term} with the log ${showEntries(log)}`;
+  const what = `${roundOwnerText(owner)} leads term ${term} with the log ${showEntries(log)}`;
   const advanced =
     objectToMissingCommits(before, log, what) ??
     advanceObservedRounds(before, rounds, (tree) => `${what}, but ${whyLeaderIsRefused(tree, round, log)}`);
@@ -67,12 +67,12 @@ export function observeTermLeader(
   after: Observed,
   { node: owner, term }: Pick<NodeWithLog, "node" | "term">,
 ): Observed {
-  const first = roundAt(before.rounds, term) ?? before.strays.find((stray) => stray.round === term);
+  const first = findAdoRound(before.rounds, term) ?? before.strays.find((stray) => stray.round === term);
   if (first === undefined)
-    return roundAt(after.rounds, term)
+    return findAdoRound(after.rounds, term)
       ? after
       : { ...after, strays: [...after.strays, { round: term, owner }] };
-  const both = `${showOwner(first.owner)} and ${showOwner(owner)} both lead term ${term}`;
+  const both = `${roundOwnerText(first.owner)} and ${roundOwnerText(owner)} both lead term ${term}`;
   return first.owner === owner ? after : withPropertyViolation(after, "one-leader", both);
 }
 
@@ -98,9 +98,9 @@ export function observePush(before: Observed, holder: NodeWithLog, count: number
   const committed = log.slice(0, count);
   const end = endOf(committed);
   const isWithin = (last: Position): boolean =>
-    branchPositions(rounds, last).some((at) => comparePositions(at, end) === 0);
+    positionsFromRoot(rounds, last).some((at) => comparePositions(at, end) === 0);
   if (committed.length === 0 || isWithin(best(rounds))) return before;
-  const what = `${showOwner(node)} commits ${showEntries(committed)}`;
+  const what = `${roundOwnerText(node)} commits ${showEntries(committed)}`;
   if (!isLogInRoundTree(rounds, committed))
     return withPropertyViolation(before, "refines-ado", `${what}, but ${NOT_IN_ADO_TREE_MESSAGE}`);
   if (count <= heldByAll && startsWith(before.committed, committed)) return before;
@@ -108,7 +108,7 @@ export function observePush(before: Observed, holder: NodeWithLog, count: number
   if (lacking !== undefined) return lacking;
   const adopter = reaccepts && rounds.findLast(({ round, parent }) => round <= term && isWithin(parent));
   const at = adopter ? { round: adopter.round, index: 0 } : end;
-  if (at.index <= roundAt(rounds, at.round)!.committed) return before;
+  if (at.index <= findAdoRound(rounds, at.round)!.committed) return before;
   const after = advanceObservedRounds(
     before,
     apply(rounds, { kind: "push", ...at }),
@@ -130,7 +130,7 @@ function objectToMissingCommits(before: Observed, log: readonly Entry[], what: s
 }
 
 const startsWith = (log: readonly Entry[], first: readonly Entry[]): boolean =>
-  isSameData(log.slice(0, first.length), first);
+  isSameJsonValue(log.slice(0, first.length), first);
 
 /** Moves the observer to `rounds` if the ADO allows that step. Otherwise it objects in Raft's words, followed by the ADO's formula. */
 export function advanceObservedRounds(
@@ -151,7 +151,7 @@ export const isLogInRoundTree = (rounds: AdoR, log: readonly Entry[]): boolean =
 /** Whether the branch up to a position is this log. */
 function isBranchUpTo(rounds: AdoR, end: Position, log: readonly Entry[]): boolean {
   const named = (entries: readonly Entry[]) => entries.map((entry) => [entry.term, methodOfEntry(entry)]);
-  return positionExists(rounds, end) && isSameData(named(logEntriesUpTo(rounds, end)), named(log));
+  return isPositionInAdoTree(rounds, end) && isSameJsonValue(named(logEntriesUpTo(rounds, end)), named(log));
 }
 
 /** Where a log ends in the tree. */
@@ -161,8 +161,8 @@ function endOf(log: readonly Entry[]): Position {
 }
 
 export function logEntriesUpTo(rounds: AdoR, end: Position): Entry[] {
-  return branchPositions(rounds, end).map(({ round, index }) => {
-    const method = roundAt(rounds, round)!.methods[index - 1]!;
+  return positionsFromRoot(rounds, end).map(({ round, index }) => {
+    const method = findAdoRound(rounds, round)!.methods[index - 1]!;
     return { term: round, value: method === NO_OP ? null : method };
   });
 }

@@ -1,6 +1,6 @@
 /** What the observer remembers of a run. It is a value, and a field of the state. */
 
-import { type AdoR, type Method, showMethod } from "../ado/ado-r.ts";
+import { type AdoR, adoMethodText, type Method } from "../ado/ado-r.ts";
 import { EMPTY_SLOT, NO_TERM } from "./ballot-report.ts";
 import type { Members } from "./members.ts";
 import type { Entry } from "./observation.ts";
@@ -59,7 +59,7 @@ export const methodOfEntry = ({ value }: Entry): Method => value ?? NO_OP;
 /** Shows an entry as its term and its value: `2:r1`. An entry of Paxos has only a value. */
 export function showEntry(entry: Entry): string {
   if (entry.term === EMPTY_SLOT.term) return "(empty)";
-  return (entry.term === NO_TERM ? "" : `${entry.term}:`) + showMethod(methodOfEntry(entry));
+  return (entry.term === NO_TERM ? "" : `${entry.term}:`) + adoMethodText(methodOfEntry(entry));
 }
 
 export const showEntries = (log: readonly Entry[]): string => `[${log.map(showEntry).join(", ")}]`;

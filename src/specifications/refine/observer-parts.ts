@@ -5,7 +5,7 @@ import type { Vocabulary } from "../../modelling/model/model.ts";
 import type { AdoObjectDrawing, Property, Specification } from "../../modelling/model/property.ts";
 import { InternedType } from "../../modelling/schema/types/interned.ts";
 import type { NodeType } from "../../modelling/schema/types/values.ts";
-import { type Round, showRound } from "../ado/ado-r.ts";
+import { adoRoundText, type Round } from "../ado/ado-r.ts";
 import { cacheTreeOfRounds } from "../ado/tree.ts";
 import type { AdoView } from "./ado-view.ts";
 import { replaceOwnerNamePrefix } from "./node-names.ts";
@@ -21,7 +21,7 @@ class ObserverType extends InternedType<Observed> {
   readonly nodes: NodeType | undefined;
 
   constructor(capacity: number, nodes: NodeType | undefined) {
-    const print = (round: Round): string => replaceOwnerNamePrefix(showRound(round), nodes?.prefix ?? "n");
+    const print = (round: Round): string => replaceOwnerNamePrefix(adoRoundText(round), nodes?.prefix ?? "n");
     super(INITIAL_OBSERVER_STATE, capacity, ({ rounds }) => rounds.map(print).join("; "));
     this.nodes = nodes;
   }

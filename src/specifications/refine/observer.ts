@@ -1,8 +1,8 @@
 /** Derives the ADO from observations of nodes, so that nobody has to keep history variables. */
 
-import { roundAt, showOwner } from "../ado/ado-r.ts";
+import { findAdoRound, roundOwnerText } from "../ado/ado-r.ts";
 import { observePaxosNode } from "./ballot-observer.ts";
-import { majorityOf, membersOf } from "./members.ts";
+import { majorityOf, observedMembershipOf } from "./members.ts";
 import { committedCount, type Entry, type Observation } from "./observation.ts";
 import {
   type FormerConfiguration,
@@ -12,12 +12,12 @@ import {
   withPropertyViolation,
 } from "./observed.ts";
 import {
-  checkLearners,
-  observeApplied,
+  checkLearnerAgreement,
+  observeAppliedEntries,
   observeCommitted,
   recordCommitViolation,
 } from "./observed-commits.ts";
-import { type NodeStateAfterStep, observeMembers, trackFormerConfigurations } from "./observed-members.ts";
+import { type NodeStateAfterStep, observeMembership, trackFormerConfigurations } from "./observed-members.ts";
 import {
   isLogInRoundTree,
   logEntriesUpTo,
@@ -70,7 +70,7 @@ export const isRefusedCommitStep = (before: Observed, after: Observed): boolean 
 export function observeNode(before: Observed, node: number, seen: Observation, context: Context): Observed {
   if (seen.acceptedIn !== undefined) return observePaxosNode(before, node, seen);
   const { term = 1, compacted = 0 } = seen;
-  const who = showOwner(node);
+  const who = roundOwnerText(node);
   const log = wholeLog(before, seen);
   if (log === undefined) {
     const why = `${who} has compacted ${compacted} entries, which no node has committed`;
@@ -81,9 +81,9 @@ export function observeNode(before: Observed, node: number, seen: Observation, c
   const count = committedCount(seen);
   let observed = observePush(seen.leads ? observeLeader(before, holder) : before, holder, count);
   observed = observeCommitted(observed, node, log.slice(0, count));
-  const members = membersOf(seen);
+  const members = observedMembershipOf(seen);
   if (members)
-    observed = observeMembers(before, observed, { ...holder, leads: seen.leads ?? false, members });
+    observed = observeMembership(before, observed, { ...holder, leads: seen.leads ?? false, members });
   if (!isLogInRoundTree(observed.rounds, log))
     observed = withPropertyViolation(
       observed,
@@ -95,14 +95,14 @@ export function observeNode(before: Observed, node: number, seen: Observation, c
       observed,
       `${who} has committed ${count} entries, and holds only ${log.length}`,
     );
-  return checkLearners(observeApplied(observed, node, { ...seen, ...(seen.log && { log }) }));
+  return checkLearnerAgreement(observeAppliedEntries(observed, node, { ...seen, ...(seen.log && { log }) }));
 }
 
 /** A node's log with its compacted entries; `undefined` if nobody knows those. */
 function wholeLog({ rounds, committed }: Observed, seen: Observation): readonly Entry[] | undefined {
   const { log = [], compacted = 0, term = 1 } = seen;
   // A leader can commit and compact in one step.
-  const own = compacted > committed.length && roundAt(rounds, term);
+  const own = compacted > committed.length && findAdoRound(rounds, term);
   const known = own ? logEntriesUpTo(rounds, { round: term, index: own.methods.length }) : committed;
   return compacted > known.length ? undefined : [...known.slice(0, compacted), ...log];
 }

@@ -11,31 +11,35 @@
 
 import { firstDefined } from "../../base/first-defined.ts";
 import { setCompanionSpecification } from "../../modelling/model/companions.ts";
-import { type Explanation, type Specification, viewComparedFlag } from "../../modelling/model/property.ts";
+import {
+  abstractViewComparedFlag,
+  type Explanation,
+  type Specification,
+} from "../../modelling/model/property.ts";
 import {
   ONE_OPTIONS_OBJECT_ADVICE,
   rejectMisspeltOptions,
   requireNoExtraArguments,
 } from "../../modelling/schema/arguments.ts";
 import { requireArity } from "../../modelling/schema/drafts/callbacks.ts";
-import { isSameData } from "../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
   type AdoROptions,
   adoEventsBetween,
+  adoPositionText,
+  adoRoundText,
   apply,
   best,
   branch,
-  branchPositions,
+  committedMethodsText,
   comparePositions,
+  isPositionInAdoTree,
   type Method,
   type Position,
   persist,
-  positionExists,
+  positionsFromRoot,
   refusal,
-  showCommittedMethods,
-  showPosition,
-  showRound,
   whyAdoBranchIsBroken,
 } from "../ado/ado-r.ts";
 import { cacheTreeOfRounds } from "../ado/tree.ts";
@@ -75,7 +79,7 @@ export function adoSpecification(options: RefinesAdoOptions = {}, ...more: []): 
     initial(view) {
       if (!isAdoView(view)) return adoViewShapeProblem(view);
       const [round] = view.rounds;
-      return round && `the first state has ${showRound(round)} already`;
+      return round && `the first state has ${adoRoundText(round)} already`;
     },
     invariant: (view) =>
       adoViewShapeProblem(view) ??
@@ -146,7 +150,7 @@ export function matchAdoStep(before: AdoR, after: AdoR, options: AdoROptions = {
   const broken = whyAdoBranchIsBroken(after, best(after));
   if (broken !== undefined) return { why: broken };
   const [was, is] = [persist(before), persist(after)];
-  const isPrefix = isSameData(was, is.slice(0, was.length));
+  const isPrefix = isSameJsonValue(was, is.slice(0, was.length));
   if (!isPrefix)
     return { why: `the committed log ${JSON.stringify(was)} is no prefix of ${JSON.stringify(is)}` };
   return { events: names };
@@ -159,21 +163,21 @@ const wrongCommittedLog = (rounds: AdoR): string | undefined =>
 /** Why a client's answer is false: its position is not committed, or its result is not that of the log. `undefined` if it is true. */
 function wrongAnswer(rounds: AdoR, { at, result }: Answered, options: RefinesAdoOptions): string | undefined {
   // The search warns if no property has compared the view with the data of the model.
-  viewComparedFlag.hasHappened = true;
+  abstractViewComparedFlag.hasHappened = true;
   const broken = whyAdoBranchIsBroken(rounds, best(rounds)) ?? whyAdoBranchIsBroken(rounds, at);
   if (broken !== undefined) return broken;
-  const isOnBranch = branchPositions(rounds, best(rounds)).some(
+  const isOnBranch = positionsFromRoot(rounds, best(rounds)).some(
     (position) => comparePositions(position, at) === 0,
   );
   // An owner may push the log that it adopted, even without a method of its own on the branch.
   const isInherited =
     at.index === 0 && rounds.some(({ round, committed }) => round === at.round && committed >= 0);
   if (!isOnBranch && !isInherited)
-    return `a client was told that ${showPosition(at)} is committed, and it is not`;
+    return `a client was told that ${adoPositionText(at)} is committed, and it is not`;
   if (result === undefined || options.result === undefined) return undefined;
   const expected = options.result(branch(rounds, at));
-  if (isSameData(expected, result)) return undefined;
-  return `the client of ${showPosition(at)} was told ${JSON.stringify(result)} instead of ${JSON.stringify(expected)}`;
+  if (isSameJsonValue(expected, result)) return undefined;
+  return `the client of ${adoPositionText(at)} was told ${JSON.stringify(result)} instead of ${JSON.stringify(expected)}`;
 }
 
 /** A log that the concrete state holds somewhere, with the position it claims to be. */
@@ -190,11 +194,11 @@ export function matchesBranch(
   { where, at, content }: HeldLog,
   replay: (methods: readonly Method[]) => unknown,
 ): true | string {
-  viewComparedFlag.hasHappened = true;
+  abstractViewComparedFlag.hasHappened = true;
   let methods: Method[];
   try {
-    if (!positionExists(rounds, at))
-      return `${where} holds position ${showPosition(at)}, which is not in the tree`;
+    if (!isPositionInAdoTree(rounds, at))
+      return `${where} holds position ${adoPositionText(at)}, which is not in the tree`;
     methods = branch(rounds, at);
   } catch (error) {
     // This runs for most states of a search, so its arguments are examined only when they fail.
@@ -206,8 +210,8 @@ export function matchesBranch(
     return why;
   }
   const expected = replay(methods);
-  if (isSameData(content, expected)) return true;
-  return `${where} holds ${JSON.stringify(content)} at ${showPosition(at)}, where the branch says ${JSON.stringify(expected)}`;
+  if (isSameJsonValue(content, expected)) return true;
+  return `${where} holds ${JSON.stringify(content)} at ${adoPositionText(at)}, where the branch says ${JSON.stringify(expected)}`;
 }
 
 /** @throws TypeError for an option that is misspelt or has a wrong value */
@@ -235,13 +239,13 @@ function printView(view: AdoView): string[] {
   const { rounds, answers } = view;
   const told = answers.map(showAnswer);
   return [
-    ...rounds.map(showRound),
-    `committed: [${showCommittedMethods(rounds).join(", ")}]`,
+    ...rounds.map(adoRoundText),
+    `committed: [${committedMethodsText(rounds).join(", ")}]`,
     ...(told.length > 0 ? [`answered OK: ${told.join(", ")}`] : []),
   ];
 }
 
 /** `(1,2) = "x"` */
 function showAnswer({ at, result }: Answered): string {
-  return showPosition(at) + (result === undefined ? "" : ` = ${JSON.stringify(result)}`);
+  return adoPositionText(at) + (result === undefined ? "" : ` = ${JSON.stringify(result)}`);
 }

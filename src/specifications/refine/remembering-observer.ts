@@ -5,7 +5,7 @@
 
 import { getOrCreate } from "../../base/get-or-create.ts";
 import { DataTrie } from "../../modelling/schema/plain/data-trie.ts";
-import { asJson } from "../../modelling/schema/plain/json.ts";
+import { toPlainJsonValue } from "../../modelling/schema/plain/json.ts";
 import { asObservation, type Observation } from "./observation.ts";
 import type { Observed } from "./observed.ts";
 import { checkCommitQuorum, hasCommittedEntries } from "./observed-commits.ts";
@@ -58,7 +58,7 @@ export class MemoizingObserver {
   #reportOf(given: unknown, node: number, nodes: number): Report {
     const entry = this.#reports.after(given);
     if (entry.value === undefined) {
-      const shown = asJson(given, `the observations[${node}]`) as Observation;
+      const shown = toPlainJsonValue(given, `the observations[${node}]`) as Observation;
       entry.value = { shown, seen: asObservation(shown, nodes) };
       this.#kept++;
     }
@@ -84,7 +84,7 @@ export class MemoizingObserver {
   }
 
   #canonical(observed: Observed): Observed {
-    const one = getOrCreate(this.#byText, JSON.stringify(observed), () => asJson(observed, "ado"));
+    const one = getOrCreate(this.#byText, JSON.stringify(observed), () => toPlainJsonValue(observed, "ado"));
     this.#byIdentity.set(observed, one);
     this.#kept++;
     return one;

@@ -2,7 +2,7 @@
 
 import type { Model } from "../../modelling/model/model.ts";
 import type { Invariant } from "../../modelling/model/property.ts";
-import { requireNewNames } from "./with-history.ts";
+import { refuseDuplicateNames } from "./with-history.ts";
 
 /**
  * The same model with more conjuncts in its invariant.
@@ -17,7 +17,7 @@ export function withConjuncts<M extends Model>(
     const hints = Object.entries(own.hints ?? {}).map(([name, { value }]) => [name, value]);
     const added = conjuncts(bounds as never, Object.fromEntries(hints) as never, own as never);
     const known = Object.keys(own.invariant ?? {});
-    requireNewNames("conjunct", added, known);
+    refuseDuplicateNames("conjunct", added, known);
     // Other claims may rest on the new conjuncts. An existing conjunct does not, since that would keep it from being a corollary.
     const restsOn = Object.entries(own.restsOn ?? {}).map(([claim, others]) => [
       claim,

@@ -68,8 +68,8 @@ export function withHistoryVariables<D, F extends RecordFieldTypes>(
   const after = requireEntriesAsProperties("after", parts.after);
   if (state.keys.length < state.names.length)
     throw new TypeError("the model has history already: add all at once");
-  requireNewNames("field", fields, state.names);
-  requireNewNames("conjunct", parts.invariant ?? {}, Object.keys(system.invariant ?? {}));
+  refuseDuplicateNames("field", fields, state.names);
+  refuseDuplicateNames("conjunct", parts.invariant ?? {}, Object.keys(system.invariant ?? {}));
   const steps = ["init", ...Object.keys({ ...actions, ...faults })];
   for (const [name, update] of Object.entries(after)) {
     if (!steps.includes(name))
@@ -95,7 +95,7 @@ export function withHistoryVariables<D, F extends RecordFieldTypes>(
   };
 }
 
-export function requireNewNames(what: string, added: object, names: readonly string[]): void {
+export function refuseDuplicateNames(what: string, added: object, names: readonly string[]): void {
   const twice = Object.keys(added).find((name) => names.includes(name));
   if (twice !== undefined)
     throw new TypeError(`the model has a ${what} ${twice} already: rename the new one`);

@@ -2,7 +2,7 @@
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
 import { originalsByWrapper } from "../../modelling/model/declared.ts";
-import { noteForeignAssumptions } from "../../modelling/model/foreign-code.ts";
+import { noteForeignCodeAssumptions } from "../../modelling/model/foreign-code.ts";
 import type { Action, System, Vocabulary } from "../../modelling/model/model.ts";
 import { type TwoStageActionBody, twoStageActionBody } from "../../modelling/model/stages.ts";
 import { modelBuilderFunctions } from "../../modelling/model/vocabulary.ts";
@@ -60,7 +60,7 @@ export function withObserver<D, Choices>(
   if (inner.state.names.includes("ado"))
     throw new RangeError("the observer needs the field ado: rename yours");
   const ado = observerType(MAX_TREES, nodes);
-  noteForeignAssumptions(ado, ({ isPermuted }) => [
+  noteForeignCodeAssumptions(ado, ({ isPermuted }) => [
     ...observerAssumptions(reaccepts),
     ...(isPermuted ? [assumptionText("observed-ids")] : []),
   ]);

@@ -7,9 +7,9 @@ import { getOrCreate } from "../../base/get-or-create.ts";
 import { portableFilesDigest } from "../../base/toolchain/source-digest.ts";
 import {
   attachForeignCodeDigest,
-  foreignCallHooks,
+  foreignCodeCallHooks,
   foreignCodeFiles,
-  noteForeignAssumptions,
+  noteForeignCodeAssumptions,
 } from "../../modelling/model/foreign-code.ts";
 import { type ClientCode, setGeneratedSystemHooks } from "../../modelling/model/generated-parts.ts";
 import type { Model, System, Vocabulary } from "../../modelling/model/model.ts";
@@ -175,7 +175,7 @@ function clientSystem(
     const transition = (kind: ClientStepKind) => {
       const choose = (s: ClientsDraft) => {
         // A sweep counts its work, and these steps cost far more than compiled ones.
-        foreignCallHooks.onCall(0);
+        foreignCodeCallHooks.onCall(0);
         return steps.of(kind, read(s), staleReadsLeft(s) > Number(kind === "stale"));
       };
       return {
@@ -279,5 +279,5 @@ function noteForeignCode(part: AnySchemaType, host: ClientHost, definedInFiles: 
   const general = (["client-services", "client-time", "client-chance"] as const).map((id) =>
     assumptionText(id),
   );
-  noteForeignAssumptions(part, () => [...general, ...assumptions]);
+  noteForeignCodeAssumptions(part, () => [...general, ...assumptions]);
 }

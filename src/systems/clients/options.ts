@@ -5,7 +5,7 @@ import { type Replacement, sourcePathOf } from "../../base/toolchain/sources.ts"
 import type { Answer } from "../../modelling/model/property.ts";
 import { didYouMeanSuffix, requireOptions } from "../../modelling/schema/arguments.ts";
 import { showValue } from "../../modelling/schema/drafts/errors.ts";
-import { asJson } from "../../modelling/schema/plain/json.ts";
+import { toPlainJsonValue } from "../../modelling/schema/plain/json.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
 import type { Json } from "../nodes/hosts/host.ts";
 import { textsAfterReplacements } from "../nodes/hosts/process/toolchain.ts";
@@ -197,7 +197,7 @@ function checkProperties(options: ClientOptions, refuse: (problem: string) => ne
 export function requireCalls(title: string, calls: readonly WorkloadCall[]): readonly WorkloadCall[] {
   if (!Array.isArray(calls) || calls.some((call) => !Array.isArray(call) || typeof call[0] !== "string"))
     throw new TypeError(`${title} is a list of calls, as in [["put", "key", 1], ["get", "key"]]`);
-  return asJson(calls, title);
+  return toPlainJsonValue(calls, title);
 }
 
 /** @throws TypeError if a file is missing */

@@ -2,7 +2,7 @@
 
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
-import { unwrapWide } from "../../modelling/schema/types/wide.ts";
+import { unwrapInternedWideType } from "../../modelling/schema/types/wide.ts";
 
 type MessageFields = { readonly [type: string]: { readonly [field: string]: AnySchemaType } };
 
@@ -24,7 +24,7 @@ function lostBroadcasts(messages: MessageFields): string[] {
 function oddAddresses(messages: MessageFields): string[] {
   return Object.entries(messages).flatMap(([type, { to, from }]) => {
     const address = to ?? from;
-    if (address === undefined || unwrapWide(address) instanceof NodeType) return [];
+    if (address === undefined || unwrapInternedWideType(address) instanceof NodeType) return [];
     const [name, who] = to === undefined ? ["from", "never"] : ["to", "alone"];
     return `${type}.${name} is not of a type of nodes, and the node with that number ${who} gets the message: rename the field unless it is an address`;
   });

@@ -1,7 +1,7 @@
 /** Lists the assumptions that a verdict about compiled nodes rests on. */
 
 import { assumptionText, assumptionTextsAbout } from "../../base/explanations/assumptions.ts";
-import type { CheckedSettings } from "../../modelling/model/foreign-code.ts";
+import type { CheckedRunScope } from "../../modelling/model/foreign-code.ts";
 import { mayBeCompiledFromRust } from "./wasm/producers.ts";
 
 export const assumptionsOfRust = (module: Uint8Array): string[] =>
@@ -19,7 +19,7 @@ interface CompiledFacts {
 
 export function compiledCodeAssumptions(
   facts: CompiledFacts,
-  { properties, budgets }: CheckedSettings,
+  { properties, budgets }: CheckedRunScope,
 ): string[] {
   const { module, describesItself, crashes, volatileFields, crashesAnywhere } = facts;
   const canCrash = crashes.some((name) => budgets[name] !== 0);

@@ -28,7 +28,7 @@ const NO_VALUES: readonly number[] = [];
 const INT: CType = { kind: "integer", size: 4, isSigned: true };
 
 /** Maps a choice to a call with its message. A node does not receive its own broadcast. */
-export function messageCallMapper(handler: string): ChoiceToHandlerCall {
+export function messageChoiceToHandlerCall(handler: string): ChoiceToHandlerCall {
   return (choice) => {
     const message = choice.message as { readonly type: string };
     if (!("to" in message) && "from" in message && message.from === choice.at) return undefined;
@@ -38,7 +38,7 @@ export function messageCallMapper(handler: string): ChoiceToHandlerCall {
 }
 
 /** Maps a choice to a call with arguments.  @throws TypeError if a parameter cannot be passed to the function */
-export function argumentCallMapper(
+export function argumentChoiceToHandlerCall(
   handler: string,
   parameters: Parameters,
   debug: DebugInfo | undefined,

@@ -30,7 +30,7 @@ import type {
   MessageTypes,
   RecordFieldTypes,
 } from "../../modelling/schema/schema.ts";
-import type { RecordPlace } from "../../modelling/schema/types/record.ts";
+import type { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import type { CompiledNodes } from "./compiled-nodes.ts";
 import { CompiledNodeActions } from "./node-actions.ts";
 
@@ -40,9 +40,9 @@ export type { CompiledNodes } from "./compiled-nodes.ts";
 
 /** The fields of a state of compiled nodes. */
 export type CompiledFields<F extends RecordFieldTypes, M extends MessageTypes> = {
-  readonly nodes: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
+  readonly nodes: ReturnType<typeof array<MutableRecordType<object, State<F>>>>;
   /** The durable state of each node. */
-  readonly disk: ReturnType<typeof array<RecordPlace<object, State<F>>>>;
+  readonly disk: ReturnType<typeof array<MutableRecordType<object, State<F>>>>;
   readonly network: MessageSetsType<M>;
   /** The message of the code's trap; empty until there is one. */
   readonly trap: ReturnType<typeof interned<string>>;

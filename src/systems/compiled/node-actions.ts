@@ -3,8 +3,8 @@
 import type { ParameterValues } from "../../modelling/model/choice.ts";
 import {
   attachForeignCodeDigest,
-  noteForeignAssumptions,
-  noteForeignWarnings,
+  noteForeignCodeAssumptions,
+  noteForeignCodeWarnings,
 } from "../../modelling/model/foreign-code.ts";
 import type { Parameters, Parts, Vocabulary } from "../../modelling/model/model.ts";
 import { ONE_OPTIONS_OBJECT_ADVICE, requireNoExtraArguments } from "../../modelling/schema/arguments.ts";
@@ -18,18 +18,18 @@ import {
   type MessageTypes,
   type RecordFieldTypes,
 } from "../../modelling/schema/schema.ts";
-import type { RecordPlace } from "../../modelling/schema/types/record.ts";
+import type { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import type { RecordValueType } from "../../modelling/schema/types/record-values.ts";
-import type { SetPlace } from "../../modelling/schema/types/set.ts";
-import { type NodeType, Volatile } from "../../modelling/schema/types/values.ts";
-import { unwrapWide } from "../../modelling/schema/types/wide.ts";
+import type { MutableSetType } from "../../modelling/schema/types/set.ts";
+import { type NodeType, VolatileFieldMarker } from "../../modelling/schema/types/values.ts";
+import { unwrapInternedWideType } from "../../modelling/schema/types/wide.ts";
 import { messageAddressingWarnings } from "./address-warnings.ts";
 import { compiledCodeAssumptions } from "./assumptions.ts";
 import {
-  argumentCallMapper,
+  argumentChoiceToHandlerCall,
   type ChoiceToHandlerCall,
   type HandlerCallAction,
-  messageCallMapper,
+  messageChoiceToHandlerCall,
 } from "./choice-calls.ts";
 import { codeDigest, compileAndAnalyzeSources } from "./compile.ts";
 import { type CompiledNodes, validateCompiledNodeOptions } from "./compiled-nodes.ts";
@@ -46,7 +46,7 @@ import {
   CompiledNodeRunner,
   type HandlerCall,
   NO_EFFECTS,
-  type NodeDrafts,
+  type NodeAndDiskDrafts,
 } from "./node-runner.ts";
 import { MemoizedNodeSteps } from "./node-steps.ts";
 import { CrashesDuringRestart, chargeRestartCrashes } from "./restart-crashes.ts";
@@ -82,7 +82,7 @@ export class CompiledNodeActions {
   readonly #faultNames = new Map<unknown, string>();
   readonly #nodes: NodeType;
   /** The type of a node's durable fields. */
-  readonly #durable: RecordPlace<object, unknown>;
+  readonly #durable: MutableRecordType<object, unknown>;
   /** For each node, the crash point between two calls. */
   readonly #idlePoints: readonly CrashPoint[];
   readonly #network: MessageSetsType<MessageTypes>;
@@ -104,12 +104,12 @@ export class CompiledNodeActions {
     this.#nodes = nodes;
     this.#idlePoints = nodes.values().map((at) => ({ at, node: nodes.print(at) }));
     this.#network = network as MessageSetsType<MessageTypes>;
-    const sets = this.#network.fields as unknown as readonly [string, SetPlace<object, never>][];
+    const sets = this.#network.fields as unknown as readonly [string, MutableSetType<object, never>][];
     this.#isTaken = sets.some(([, { isBag }]) => isBag);
     this.#messages = Object.fromEntries(
       sets.map(([type, { item }]) => [
         type,
-        Object.fromEntries((unwrapWide(item) as RecordValueType<object>).fields),
+        Object.fromEntries((unwrapInternedWideType(item) as RecordValueType<object>).fields),
       ]),
     );
     this.fields = {
@@ -154,7 +154,7 @@ export class CompiledNodeActions {
     const widths = built.findings
       ? sourcePortabilityWarnings(built.findings, this.#largestInput(calls))
       : fieldPortabilityWarnings(structs);
-    noteForeignWarnings(this.#node, [
+    noteForeignCodeWarnings(this.#node, [
       ...warnings,
       ...widths,
       ...messageAddressingWarnings(this.#messages, this.#isTaken),
@@ -163,10 +163,10 @@ export class CompiledNodeActions {
       module: built.module,
       describesItself: this.#runner.machine.defines("structs"),
       crashes: [...this.#faultNames.values()],
-      volatileFields: Object.keys(state).filter((name) => state[name] instanceof Volatile),
+      volatileFields: Object.keys(state).filter((name) => state[name] instanceof VolatileFieldMarker),
       crashesAnywhere: this.#prefixesOf !== effectPrefixesBeforeLastStore,
     };
-    noteForeignAssumptions(this.#node, (run) => compiledCodeAssumptions(facts, run));
+    noteForeignCodeAssumptions(this.#node, (run) => compiledCodeAssumptions(facts, run));
   }
 
   /** The largest number that the model gives the code in a field or an argument. */
@@ -197,7 +197,7 @@ export class CompiledNodeActions {
           given: ["message"],
           receives: type,
           body: () => false,
-          callsOf: messageCallMapper,
+          callsOf: messageChoiceToHandlerCall,
         };
       },
       called: (parameters: Parameters = {}, ...more: []): HandlerCallAction => {
@@ -207,7 +207,7 @@ export class CompiledNodeActions {
           given: Object.keys(parameters).filter((name) => name !== "at"),
           receives: undefined,
           body: () => false,
-          callsOf: (name) => argumentCallMapper(name, parameters, this.#runner.machine.debug),
+          callsOf: (name) => argumentChoiceToHandlerCall(name, parameters, this.#runner.machine.debug),
         };
       },
       crash: (restart: string, options?: { budget?: number }, ...more: []) => {
@@ -329,7 +329,10 @@ export class CompiledNodeActions {
 
   #print({ message }: HandlerCall): string {
     if (message === undefined) return "";
-    const place = this.#network.fields.find(([type]) => type === message.type)![1] as SetPlace<object, never>;
+    const place = this.#network.fields.find(([type]) => type === message.type)![1] as MutableSetType<
+      object,
+      never
+    >;
     return place.item.print(message);
   }
 
@@ -358,7 +361,7 @@ export class CompiledNodeActions {
     }
   }
 
-  #draftsOf(s: Draft, at: number): NodeDrafts {
+  #draftsOf(s: Draft, at: number): NodeAndDiskDrafts {
     return { node: s.nodes[at]!, disk: this.#disksOf(s)?.[at] };
   }
 

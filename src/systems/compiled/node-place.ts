@@ -1,8 +1,8 @@
 /** A record type for a node's state whose packed bits can be read and written at once. They are the key for memoized calls. */
 
-import type { CodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../modelling/schema/drafts/code-unit.ts";
 import type { PackedAddress } from "../../modelling/schema/drafts/layout.ts";
-import { fieldAddress, RecordPlace } from "../../modelling/schema/types/record.ts";
+import { fieldAddress, MutableRecordType } from "../../modelling/schema/types/record.ts";
 
 /** The positions of a record's bits in the words of a state. */
 export interface PackedNodeBits {
@@ -18,8 +18,8 @@ const bitsOf = new WeakMap<object, PackedNodeBits>();
 /** The packed bits of a draft of a {@link PackedNodeRecordType}; `undefined` if the draft is plain data. */
 export const packedBitsOf = (draft: object): PackedNodeBits | undefined => bitsOf.get(draft);
 
-export class PackedNodeRecordType extends RecordPlace<object, unknown> {
-  override accessor(unit: CodeUnit): string {
+export class PackedNodeRecordType extends MutableRecordType<object, unknown> {
+  override accessor(unit: GeneratedCodeUnit): string {
     const record = super.accessor(unit);
     const notes = (note: (word: string, mask: string) => string): string =>
       note("this.words[i]", "this.masks[i]");

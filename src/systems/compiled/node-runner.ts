@@ -2,7 +2,7 @@
 
 import { acknowledgeOutOfRange } from "../../modelling/schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import type { CStruct } from "./debug/c-type.ts";
 import type { HostFunctions } from "./host.ts";
 import { WasmMachine } from "./machine.ts";
@@ -13,7 +13,7 @@ import {
   StructMarshaller,
   type WriteStruct,
 } from "./structs/marshal.ts";
-import { type ExpectedStruct, resolveStructDefinition } from "./structs/struct-choice.ts";
+import { type ModelStructDescription, resolveStructDefinition } from "./structs/struct-choice.ts";
 import { ImpureCode, Trap } from "./trap.ts";
 
 /** A side effect of a call. */
@@ -46,8 +46,8 @@ export interface NodeRunnerOptions {
   readonly handlers: readonly string[];
   /** The name of a node's struct, the type of its fields, and the type of those that survive a crash. */
   readonly struct: string;
-  readonly state: RecordPlace<object, unknown>;
-  readonly durable: RecordPlace<object, unknown> | undefined;
+  readonly state: MutableRecordType<object, unknown>;
+  readonly durable: MutableRecordType<object, unknown> | undefined;
   /** Fields that are constant for each node. The state leaves them out. */
   readonly fixed: { readonly [field: string]: (node: number) => number };
   readonly messages: { readonly [type: string]: MessageType };
@@ -57,7 +57,7 @@ export interface NodeRunnerOptions {
 }
 
 /** The drafts of a node and of its durable state. */
-export interface NodeDrafts {
+export interface NodeAndDiskDrafts {
   readonly node: object;
   readonly disk: object | undefined;
 }
@@ -124,7 +124,7 @@ export class CompiledNodeRunner {
     this.machine = new WasmMachine(
       module,
       (debug) => {
-        const choose = (wanted: ExpectedStruct): CStruct => {
+        const choose = (wanted: ModelStructDescription): CStruct => {
           const { struct, warnings } = resolveStructDefinition(debug, wanted);
           this.structs.push(struct);
           this.warnings.push(...warnings);
@@ -182,13 +182,13 @@ export class CompiledNodeRunner {
    * Calls a handler and writes its results into the drafts. The caller must send the messages.
    * @throws Trap, possibly after changing part of the drafts
    */
-  call(drafts: NodeDrafts, call: HandlerCall): readonly CallEffect[] {
+  call(drafts: NodeAndDiskDrafts, call: HandlerCall): readonly CallEffect[] {
     this.#place(drafts.node, call.at);
     return this.#apply(drafts, call.handler, this.#run(call));
   }
 
   /** Like {@link call}, for a node that crashed and restarts from its durable state. */
-  restart(drafts: NodeDrafts, call: HandlerCall): readonly CallEffect[] {
+  restart(drafts: NodeAndDiskDrafts, call: HandlerCall): readonly CallEffect[] {
     const size = this.#size;
     this.#place(drafts.node, call.at);
     const change = new Uint8Array(2 * size);
@@ -283,7 +283,7 @@ export class CompiledNodeRunner {
     }
   }
 
-  #apply(drafts: NodeDrafts, handler: string, { change, effects, trap }: Made): readonly CallEffect[] {
+  #apply(drafts: NodeAndDiskDrafts, handler: string, { change, effects, trap }: Made): readonly CallEffect[] {
     if (trap) throw trap;
     try {
       if (change) this.#update(change, this.#size, 0, drafts.node);
@@ -334,7 +334,7 @@ function messageStruct(
   const isOwn = (name: string): boolean => struct.fields.some((field) => field.name === name);
   const [isFor, isFrom] = ["to", "from"].map((name) => name in fields && !isOwn(name));
   const own = Object.entries(fields).filter(([name]) => isOwn(name) || (name !== "to" && name !== "from"));
-  const record = new RecordPlace<object, unknown>(Object.fromEntries(own));
+  const record = new MutableRecordType<object, unknown>(Object.fromEntries(own));
   return {
     write: marshal.write(record, struct),
     read: marshal.read(record, struct),

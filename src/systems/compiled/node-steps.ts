@@ -8,7 +8,7 @@ import {
   type CompiledNodeRunner,
   type HandlerCall,
   NO_EFFECTS,
-  type NodeDrafts,
+  type NodeAndDiskDrafts,
 } from "./node-runner.ts";
 import { Trap } from "./trap.ts";
 
@@ -42,7 +42,7 @@ export class MemoizedNodeSteps {
   }
 
   /** Calls a handler, or restarts a crashed node with it.  @throws Trap, possibly after changing part of the drafts */
-  take(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly CallEffect[] {
+  take(drafts: NodeAndDiskDrafts, call: HandlerCall, isRestart: boolean): readonly CallEffect[] {
     const node = packedBitsOf(drafts.node);
     const disk = drafts.disk && packedBitsOf(drafts.disk);
     // Plain data serves to confirm a few steps, so it bypasses the memo.
@@ -78,7 +78,7 @@ export class MemoizedNodeSteps {
   }
 
   /** The effects that a handler would have, in order. It changes no draft. */
-  previewEffects(drafts: NodeDrafts, call: HandlerCall): readonly CallEffect[] {
+  previewEffects(drafts: NodeAndDiskDrafts, call: HandlerCall): readonly CallEffect[] {
     const node = packedBitsOf(drafts.node);
     if (node === undefined) return this.#runner.previewEffects(drafts.node, call);
     load(this.#free, call.at, node, drafts.disk && packedBitsOf(drafts.disk));
@@ -105,7 +105,7 @@ export class MemoizedNodeSteps {
     return last.calls;
   }
 
-  #runUncached(drafts: NodeDrafts, call: HandlerCall, isRestart: boolean): readonly CallEffect[] {
+  #runUncached(drafts: NodeAndDiskDrafts, call: HandlerCall, isRestart: boolean): readonly CallEffect[] {
     const effects = isRestart ? this.#runner.restart(drafts, call) : this.#runner.call(drafts, call);
     this.canBeCut ||= this.#prefixesOf(effects, call).length > 0;
     return effects;

@@ -4,7 +4,7 @@
  */
 
 import { acknowledgeOutOfRange } from "../../modelling/schema/drafts/errors.ts";
-import type { RecordPlace } from "../../modelling/schema/types/record.ts";
+import type { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import { HandlerCallCache } from "./call-memo.ts";
 import type { CrashPoint, CrashPrefixSelector, InterruptedRestarts } from "./crash-point.ts";
 import { packedBitsOf } from "./node-place.ts";
@@ -15,7 +15,7 @@ const MAX_IN_A_ROW = 4;
 
 export class CrashesDuringRestart {
   readonly #runner: CompiledNodeRunner;
-  readonly #durable: RecordPlace<object, unknown>;
+  readonly #durable: MutableRecordType<object, unknown>;
   /** Whether the network keeps duplicates of a message. */
   readonly #isCounted: boolean;
   readonly #prefixesOf: CrashPrefixSelector;
@@ -23,7 +23,7 @@ export class CrashesDuringRestart {
 
   constructor(
     runner: CompiledNodeRunner,
-    durable: RecordPlace<object, unknown>,
+    durable: MutableRecordType<object, unknown>,
     isCounted: boolean,
     prefixesOf: CrashPrefixSelector,
   ) {

@@ -2,15 +2,15 @@
 
 import type { Action } from "../../modelling/model/model.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
-import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
+import { MutableScalarArrayType } from "../../modelling/schema/types/array.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../modelling/schema/types/rows.ts";
 
 type Draft = { [key: string | symbol]: unknown };
 
 /** @param disk the type of the durable state of all nodes */
 export function withPersistedInitialState(init: Action<unknown>, disk: AnySchemaType): Action<unknown> {
-  const root = new RecordPlace({ disk });
+  const root = new MutableRecordType({ disk });
   return {
     ...init,
     body(s, choice) {
@@ -46,7 +46,7 @@ function recordWrites(draft: Draft, type: AnySchemaType, path: string, written: 
         if (typeof value !== "function")
           return part ? recordWrites(value as Draft, part, where, written) : value;
         return (...given: number[]) => {
-          if (type instanceof ScalarArrayPlace && key === "set")
+          if (type instanceof MutableScalarArrayType && key === "set")
             written.add(`${path}.${keyOf(type, given[0]!)}`);
           return value.apply(draft, given);
         };
@@ -62,11 +62,13 @@ function recordWrites(draft: Draft, type: AnySchemaType, path: string, written: 
 
 /** The parts of a record or an array by their keys in its draft; a value has none. */
 function partsOf(type: AnySchemaType): ReadonlyMap<string, AnySchemaType> {
-  if (type instanceof RecordPlace) return new Map(type.fields);
-  if (type instanceof NestedArrayPlace) return new Map(type.index.values().map((i) => [String(i), type.row]));
-  if (type instanceof ScalarArrayPlace)
+  if (type instanceof MutableRecordType) return new Map(type.fields);
+  if (type instanceof MutableNestedArrayType)
+    return new Map(type.index.values().map((i) => [String(i), type.row]));
+  if (type instanceof MutableScalarArrayType)
     return new Map(type.index.values().map((i) => [keyOf(type, i), type.item]));
   return new Map();
 }
 
-const keyOf = ({ index }: ScalarArrayPlace<unknown>, i: number): string => String(i - Math.min(0, index.low));
+const keyOf = ({ index }: MutableScalarArrayType<unknown>, i: number): string =>
+  String(i - Math.min(0, index.low));

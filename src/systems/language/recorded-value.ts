@@ -1,6 +1,6 @@
 /** Converts between the language's typed values and the values in recorded histories. */
 
-import { addField } from "../../specifications/history/formats/record-file.ts";
+import { addFieldIfAbsent } from "../../specifications/history/formats/record-file.ts";
 import {
   canonicalText,
   type Value as HistoryValue,
@@ -167,7 +167,7 @@ function map(key: HistoryValueCodec, entry: HistoryValueCodec): HistoryValueCode
       // This is the hot path for a large map, and a number is many times quicker as an index than as a name.
       for (const [k, v] of entries) {
         if (typeof k === "number") fields[k] = entry.write(v);
-        else addField(fields, keyName(key.write(k)), entry.write(v));
+        else addFieldIfAbsent(fields, keyName(key.write(k)), entry.write(v));
       }
       return fields;
     },

@@ -1,7 +1,7 @@
 /** From a theorem to a system: the application that it speaks of, run by clients on objects that are replicated logs. */
 
 import { canonicalText, type Value as Recorded } from "../../specifications/history/operations/value.ts";
-import { type CompiledTheorem, usesOnlyPushAnswers } from "./compile/compile-theorem.ts";
+import { actsOnlyOnPushAnswers, type CompiledTheorem } from "./compile/compile-theorem.ts";
 import { beginCall, nextOperationRequest, type RuntimeError, resumeCall } from "./compile/run-procedure.ts";
 import { isFail, type Value } from "./compile/values.ts";
 import { type MethodHistoryCodecs, methodHistoryCodecsOf } from "./recorded-value.ts";
@@ -58,7 +58,7 @@ export class RunnableProgram {
           log: logOf(name),
           me,
           // Others than its clients may pull as well: a server that hears of no leader.
-          trustsPushesOnly: dapp === undefined || usesOnlyPushAnswers(dapp, 2),
+          trustsPushesOnly: dapp === undefined || actsOnlyOnPushAnswers(dapp, 2),
         }),
     );
     return new ProgramClient(this.#theorem, {

@@ -5,19 +5,19 @@ import { verdictRemarkText } from "../../base/explanations/remarks.ts";
 import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { ModelRunRemarks } from "../../modelling/model/model.ts";
 import { dependsOnEnabledness } from "../../modelling/model/property.ts";
-import { majorityOf, membersOf } from "../../specifications/refine/members.ts";
-import type { NodeCallCache, RememberedCall } from "./calls/node-calls.ts";
+import { majorityOf, observedMembershipOf } from "../../specifications/refine/members.ts";
+import type { CachedNodeCall, NodeCallCache } from "./calls/node-calls.ts";
 import type { LocalState } from "./calls/values.ts";
 import { ANY_FIELD } from "./fields-read.ts";
-import { jsonPrintingLosses, misprintedIntegers } from "./hosts/exact-json.ts";
+import { integersMisprintedInJson, jsonPrintingLosses } from "./hosts/exact-json.ts";
 import type { PointFault } from "./hosts/host.ts";
 import { misspeltFieldWarnings } from "./misspelt-fields.ts";
-import type { RecoveryPlan } from "./recovery/plan.ts";
-import type { RunningNodes } from "./running-nodes.ts";
-import type { ClusterRules } from "./steps/cluster-rules.ts";
-import { deviationsRemark } from "./steps/deviations.ts";
+import type { RecoveryCheckSettings } from "./recovery/plan.ts";
+import type { BlackBoxClusterRuntime } from "./running-nodes.ts";
+import type { ClusterEnvironment } from "./steps/cluster-rules.ts";
+import { scheduleDeviationsRemark } from "./steps/deviations.ts";
 import { SCRIPT_NEVER_ENDS_MESSAGE, startupScriptRemark } from "./steps/preparation.ts";
-import { blindSpots } from "./verify/blind-spots.ts";
+import { searchBlindSpotAssumptions } from "./verify/blind-spots.ts";
 import type { ClusterProperties } from "./verify/own-properties.ts";
 import { unobservedFields } from "./verify/unobserved-fields.ts";
 import { logsHaveOnlyNoOps, unobservedRequestsReason } from "./verify/unseen-requests.ts";
@@ -33,7 +33,7 @@ export interface PreSearchFacts {
   /** The assumptions that the host declares. */
   readonly ofHost: readonly string[];
   readonly canSendsFail: boolean;
-  readonly recovery: RecoveryPlan | undefined;
+  readonly recovery: RecoveryCheckSettings | undefined;
   /** Whether the model has further bounds, and no `settings` to pass them on. */
   readonly hasUntoldBounds: boolean;
   /** Whether the model has requests, at any bounds. */
@@ -52,7 +52,7 @@ const assumptionsIf = (applies: boolean | undefined, ...assumptions: string[]): 
   applies ? assumptions : [];
 
 /** What the search assumes whatever its host. */
-function assumptionsOf(calls: NodeCallCache, rules: ClusterRules, given: PreSearchFacts): string[] {
+function assumptionsOf(calls: NodeCallCache, rules: ClusterEnvironment, given: PreSearchFacts): string[] {
   const { host, count, settings } = calls.nodes;
   const hasUnsynced = rules.canCrash && [...calls.all()].some(({ effects }) => effects.some(isUnsyncedWrite));
   const { canSendsFail, recovery, read, own, hasUntoldBounds } = given;
@@ -85,7 +85,7 @@ function assumptionsOf(calls: NodeCallCache, rules: ClusterRules, given: PreSear
     ...assumptionsIf(seesProgress && rules.canCrash, assumptionText("progress-and-crashes")),
     ...assumptionsIf(seesProgress && rules.network === "messages", assumptionText("progress-by-repeats")),
     ...settingsAssumptions(Object.keys(Object(settings)), hasUntoldBounds),
-    ...misprintedIntegers([settings, rules.requests]).map((digits) =>
+    ...integersMisprintedInJson([settings, rules.requests]).map((digits) =>
       assumptionText("rounded-settings", { digits }),
     ),
     ...jsonPrintingLosses([settings, rules.requests]).map((lost) =>
@@ -101,7 +101,7 @@ function assumptionsOf(calls: NodeCallCache, rules: ClusterRules, given: PreSear
   ];
 }
 
-const isUnsyncedWrite = (effect: RememberedCall["effects"][number]): boolean =>
+const isUnsyncedWrite = (effect: CachedNodeCall["effects"][number]): boolean =>
   typeof effect !== "number" && effect.kind === "store" && effect.unsynced === true;
 
 const NO_POINTS = {
@@ -116,8 +116,8 @@ function missingPoints(calls: NodeCallCache): string[] {
 }
 
 /** Whether `recovers` has demanded that changes of members end, if the search has met a joint configuration. */
-function changeAssumptions({ leavesJoint }: RecoveryPlan, reached: readonly LocalState[]): string[] {
-  const hasJoint = reached.some((local) => membersOf(local)?.outgoing !== undefined);
+function changeAssumptions({ leavesJoint }: RecoveryCheckSettings, reached: readonly LocalState[]): string[] {
+  const hasJoint = reached.some((local) => observedMembershipOf(local)?.outgoing !== undefined);
   return assumptionsIf(hasJoint, assumptionText(leavesJoint === undefined ? "lasting-joint" : "change-test"));
 }
 
@@ -128,34 +128,34 @@ function settingsAssumptions(names: readonly string[], hasUntoldBounds: boolean)
 }
 
 /** The size of a quorum among so many nodes.  @throws TypeError unless the model's `quorum` gives a finite number */
-export function requireQuorumSize({ quorum }: ClusterRules, nodes: number): number {
+export function requireQuorumSize({ quorum }: ClusterEnvironment, nodes: number): number {
   const size = quorum(nodes);
   if (!Number.isFinite(size))
     throw new TypeError(`quorum(${nodes}) is ${size}, and must say how many of these nodes are a quorum`);
   return size;
 }
 
-function quorumAssumptions(rules: ClusterRules, nodes: number): string[] {
+function quorumAssumptions(rules: ClusterEnvironment, nodes: number): string[] {
   const size = requireQuorumSize(rules, nodes);
   return assumptionsIf(size < majorityOf(nodes), assumptionText("small-quorum", { size, nodes }));
 }
 
 /** How many voters the observed configurations have, where that is not all nodes. */
 function otherSizesOf(reached: readonly LocalState[], count: number): number[] {
-  const sizes = reached.map((local) => membersOf(local)?.voters.length ?? 0);
+  const sizes = reached.map((local) => observedMembershipOf(local)?.voters.length ?? 0);
   return [...new Set(sizes)].filter((size) => size > 0 && size !== count).sort((a, b) => a - b);
 }
 
 /** Warns of a request without choices. Requests are made in the order of their ids, so it blocks all later ones. */
-function requestsRemarks({ requests }: ClusterRules): string[] {
+function requestsRemarks({ requests }: ClusterEnvironment): string[] {
   const id = requests.findIndex((choices) => choices.length === 0) + 1;
   const blocksOthers = id > 0 && requests.slice(id).some((choices) => choices.length > 0);
   return blocksOthers ? [verdictRemarkText("empty-requests", { id })] : [];
 }
 
-export function clusterAccountOf(
-  nodes: RunningNodes,
-  rules: ClusterRules,
+export function clusterRunRemarksOf(
+  nodes: BlackBoxClusterRuntime,
+  rules: ClusterEnvironment,
   given: PreSearchFacts,
 ): ModelRunRemarks {
   const { ofHost, replaced, kept, off, read, hasClients } = given;
@@ -181,7 +181,7 @@ export function clusterAccountOf(
       ? [assumptionText("small-quorum-changes")]
       : []),
     ...(kept.includes("linearizable") ? [assumptionText("pure-object")] : []),
-    ...blindSpots(calls, reached, rules, {
+    ...searchBlindSpotAssumptions(calls, reached, rules, {
       hasOwnProperties: read.size > 0,
       isNetworkRead: read.has("network") || read.has(ANY_FIELD),
       hasObject: kept.includes("linearizable"),
@@ -197,7 +197,7 @@ export function clusterAccountOf(
       ...calls.timerNames.unmatched(),
     ],
     remarks: [
-      ...(rules.deviations === 0 ? [] : [deviationsRemark(rules, rules.isSymmetric && !asymmetry)]),
+      ...(rules.deviations === 0 ? [] : [scheduleDeviationsRemark(rules, rules.isSymmetric && !asymmetry)]),
       ...(rules.inputs === 0 ? [] : [verdictRemarkText("inputs", { most: rules.inputs })]),
       ...requestsRemarks(rules),
       ...(rules.script.length === 0 ? [] : [startupScriptRemark(rules.script)]),

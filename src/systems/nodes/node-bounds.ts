@@ -7,7 +7,7 @@ import { noSuchFieldError, showValue } from "../../modelling/schema/drafts/error
 import { builtInSpecifications } from "../../specifications/history/objects/specifications.ts";
 import type { SequentialObject } from "../../specifications/history/operations/sequential-object.ts";
 import { optionValueAtBounds } from "./at-bounds.ts";
-import { POINT_FAULTS, type PointFault, RESUME_QUEUE } from "./hosts/host.ts";
+import { MARKED_POINT_FAULT_KINDS, type PointFault, RESUME_JOB_QUEUE_NAME } from "./hosts/host.ts";
 import { BUILT_IN_PROPERTIES, type Budget, type NodeOptions } from "./node-options.ts";
 import type { StartupScript } from "./steps/preparation.ts";
 
@@ -60,7 +60,7 @@ export function checkNodeOptions(options: NodeOptions): void {
   };
   requireAmong(Object.keys(options), "the options of nodeModel", OPTIONS);
   if (typeof faults !== "object") refuse("faults must be an object with their budgets, as in { crash: 1 }");
-  requireAmong(Object.keys(faults), "faults", [...FAULTS, ...POINT_FAULTS]);
+  requireAmong(Object.keys(faults), "faults", [...FAULTS, ...MARKED_POINT_FAULT_KINDS]);
   requireAmong(without, "the built-in properties", BUILT_IN_PROPERTIES);
   if (typeof host !== "function" && typeof host?.run !== "function")
     refuse("it needs a host: javascript(…), webassembly(…) or program(…)");
@@ -155,7 +155,7 @@ const RESTRICTIONS = {
 };
 
 /** Those of a model. A harness may have a timer or a bound of the same name, or nothing to put into a script. */
-export function restrictionBoundsOf(options: NodeOptions): { [name: string]: Bound } {
+export function searchRestrictionBounds(options: NodeOptions): { [name: string]: Bound } {
   const taken = {
     ...options.timers,
     ...options.bounds,
@@ -193,7 +193,7 @@ export function nodeBoundsOf(options: NodeOptions): { [name: string]: Bound } {
       sendFailed: budgetOf(sendFailed, "how often a send is reported as failed"),
     }),
     ...bounds,
-    ...restrictionBoundsOf(options),
+    ...searchRestrictionBounds(options),
   };
 }
 
@@ -215,14 +215,14 @@ export function jobQueueNamesOf(options: NodeOptions, bounds: { readonly [name: 
  * The faults at points whose budget is above 0. A harness that never names these faults may use their names for its own actions.
  * @throws BoundsError if it does both
  */
-export function enabledPointFaults(
+export function enabledMarkedPointFaults(
   options: NodeOptions,
   run: { readonly [part in "bounds" | "budgets"]: { readonly [name: string]: number } },
 ): PointFault[] {
   const own = [...Object.keys(options.timers ?? {}), ...jobQueueNamesOf(options, run.bounds)];
-  const named = POINT_FAULTS.filter((fault) => fault in run.budgets);
+  const named = MARKED_POINT_FAULT_KINDS.filter((fault) => fault in run.budgets);
   for (const fault of named) {
-    const taken = own.find((name) => name === fault || (fault === "pause" && name === RESUME_QUEUE));
+    const taken = own.find((name) => name === fault || (fault === "pause" && name === RESUME_JOB_QUEUE_NAME));
     if (taken !== undefined)
       throw new BoundsError(
         `${options.name}: the fault ${fault} has an action ${taken}: rename the harness's`,

@@ -1,7 +1,7 @@
 /**
  * Builds a model whose nodes are black boxes: foreign code that a host runs. `nodeModel` checks the options once. For each choice of
  * bounds, `nodeSystem` then collects the properties, derives the rules of the cluster from them, and takes its fields and actions from
- * a `RunningNodes`.
+ * a `BlackBoxClusterRuntime`.
  */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
@@ -9,16 +9,16 @@ import { blackBoxesOfFields } from "../../modelling/model/black-box.ts";
 import { isOptionalBoundOff } from "../../modelling/model/chosen-bounds.ts";
 import {
   attachForeignCodeDigest,
-  attachForeignRunRemarks,
+  attachForeignCodeRemarks,
   foreignCodeFiles,
-  noteForeignAssumptions,
+  noteForeignCodeAssumptions,
 } from "../../modelling/model/foreign-code.ts";
 import { setGeneratedSystemHooks } from "../../modelling/model/generated-parts.ts";
 import { BoundsError, type Model, type System, type Vocabulary } from "../../modelling/model/model.ts";
 import { dependsOnEnabledness, markInvariantCostly, type Property } from "../../modelling/model/property.ts";
 import { setViolationExplainer } from "../../modelling/model/violation.ts";
 import { modelBuilderFunctions, system } from "../../modelling/model/vocabulary.ts";
-import { asJson } from "../../modelling/schema/plain/json.ts";
+import { toPlainJsonValue } from "../../modelling/schema/plain/json.ts";
 import { positiveBudgets } from "../../modelling/schema/types/counters.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
 import type { InternedType } from "../../modelling/schema/types/interned.ts";
@@ -31,10 +31,10 @@ import {
   observerProperties,
   observerType,
 } from "../../specifications/refine/observer-parts.ts";
-import { clusterAccountOf, type PreSearchFacts, requireQuorumSize } from "./account.ts";
+import { clusterRunRemarksOf, type PreSearchFacts, requireQuorumSize } from "./account.ts";
 import { optionValueAtBounds } from "./at-bounds.ts";
 import { runHostAndValidate } from "./calls/checked-run.ts";
-import { startInput } from "./calls/node-calls.ts";
+import { nodeStartInput } from "./calls/node-calls.ts";
 import { UnreadEntryFieldTracker } from "./calls/unread-fields.ts";
 import {
   type AddressedInput,
@@ -43,28 +43,28 @@ import {
   MAX_INTERNED_VALUES,
 } from "./calls/values.ts";
 import { ANY_FIELD, fieldsReadBy } from "./fields-read.ts";
-import { type Host, type PointFault, RESUME_QUEUE } from "./hosts/host.ts";
+import { type Host, type PointFault, RESUME_JOB_QUEUE_NAME } from "./hosts/host.ts";
 import {
   checkNodeOptions,
-  enabledPointFaults,
+  enabledMarkedPointFaults,
   evaluateRecordOption,
   jobQueueNamesOf,
   nodeBoundsOf,
-  restrictionBoundsOf,
+  searchRestrictionBounds,
   sequentialObjectOf,
   startupScriptOf,
 } from "./node-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
-import { RecoveryTest } from "./recovery/recovery-test.ts";
-import { recoveryPlanOf } from "./recovery-option.ts";
-import { RunningNodes } from "./running-nodes.ts";
-import { type ClusterRules, hasRunRestrictions } from "./steps/cluster-rules.ts";
+import { ClusterRecoveryChecker } from "./recovery/recovery-test.ts";
+import { recoveryCheckSettingsOf } from "./recovery-option.ts";
+import { BlackBoxClusterRuntime } from "./running-nodes.ts";
+import { type ClusterEnvironment, hasSearchRestrictions } from "./steps/cluster-rules.ts";
 import { refuseDeviationNameClash } from "./steps/deviations.ts";
 import { requireBoundsFitScript, type StartupScript } from "./steps/preparation.ts";
 import { areLinearizable, clientRequestsType, explainNonLinearizability } from "./steps/requests.ts";
 import { DeliveryScheduleType } from "./steps/schedule.ts";
 import type { ClusterDraft } from "./steps/state.ts";
-import { type ClusterProperties, passedPropertyTests } from "./verify/own-properties.ts";
+import { type ClusterProperties, propertiesPassedBySyntheticStep } from "./verify/own-properties.ts";
 import { assumptionsOfRun, UnwrappedNodeSystem } from "./wrappers.ts";
 
 type Bounds = { readonly [name: string]: number };
@@ -78,7 +78,7 @@ export function nodeModel<Observed extends Observation = Observation>(given: Nod
   const options = given as unknown as NodeOptions;
   checkNodeOptions(options);
   const { name, about, theorem, expected, host } = options;
-  const restrictions = restrictionBoundsOf(options);
+  const restrictions = searchRestrictionBounds(options);
   const hosts = new Map<string, Host>();
   const hostAt = (bounds: Bounds): Host =>
     typeof host === "function"
@@ -139,21 +139,21 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
   const prepared = host.prepare?.();
   const locals = new LocalStateType();
   const inputs = addressedInputType();
-  const settings = asJson(
+  const settings = toPlainJsonValue(
     optionValueAtBounds((at) => evaluateRecordOption(options, "settings", at), bounds) ?? {},
     "settings",
   );
-  const pointFaults = enabledPointFaults(options, run);
+  const pointFaults = enabledMarkedPointFaults(options, run);
   const shared = { count: bounds.nodes!, settings, pointFaults };
   // Starting a node here reports a broken harness as the user's mistake. In the search, a step would get the blame.
-  const started = runHostAndValidate(host, [startInput(shared, { node: 0, stored: {} })], shared.count);
+  const started = runHostAndValidate(host, [nodeStartInput(shared, { node: 0, stored: {} })], shared.count);
   const words = modelBuilderFunctions as Vocabulary<ClusterDraft>;
   const own = optionValueAtBounds(
     (at) => evaluateRecordOption(options, "properties", words as never, at) as ClusterProperties | undefined,
     bounds,
   );
-  const plan = recoveryPlanOf(options, bounds);
-  const recovery = plan && new RecoveryTest(() => nodes.calls, plan);
+  const plan = recoveryCheckSettingsOf(options, bounds);
+  const recovery = plan && new ClusterRecoveryChecker(() => nodes.calls, plan);
   const builtIn = builtInProperties(options, { words, bounds, recovery });
   const properties = { ...builtIn, ...own };
   const replaced = Object.keys(own ?? {}).filter((name) => name in builtIn);
@@ -162,7 +162,7 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
   const rules = clusterRulesOf(options, { ...run, properties, read, pointFaults }, inputs);
   if (deviations > 0) refuseDeviationNameClash(options.name, rules);
   // A restricted run leaves out steps, and a property of progress would mistake them for steps that are not enabled.
-  if (hasRunRestrictions(rules) && isAboutProgress(properties))
+  if (hasSearchRestrictions(rules) && isAboutProgress(properties))
     throw new BoundsError(
       `${options.name}: properties of progress and of the end need all runs: leave out deviations, inputs and prepared`,
     );
@@ -174,10 +174,10 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
   const comparesEntries = COMPARING_ENTRIES.some((name) => name in properties);
   const unread = comparesEntries ? new UnreadEntryFieldTracker(rules.requests.flat()) : undefined;
   const setup = { ...shared, host, queues: rules.queues, locals, inputs, unread };
-  const nodes: RunningNodes = new RunningNodes(
+  const nodes: BlackBoxClusterRuntime = new BlackBoxClusterRuntime(
     setup,
     rules,
-    own && ((before, after) => passedPropertyTests(own, before, after)),
+    own && ((before, after) => propertiesPassedBySyntheticStep(own, before, after)),
   );
   const { fields, actions } = nodes;
   // A fault that neither the harness nor the run names would only lengthen every report.
@@ -207,10 +207,10 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
     faults: Object.fromEntries(faults),
     properties,
     objects: drawObserverRoundTree,
-    // The actions are pure if the harness is deterministic, which `RunningNodes.verify` tests after the search.
+    // The actions are pure if the harness is deterministic, which `BlackBoxClusterRuntime.verify` tests after the search.
     isPure: true,
     warnings: lacksDump ? [NO_DUMP] : [],
-    account: () => clusterAccountOf(nodes, rules, given),
+    account: () => clusterRunRemarksOf(nodes, rules, given),
   })) as System<ClusterDraft>;
   if (prepared !== undefined) attachForeignCodeDigest(fields.nodes, prepared.digest);
   for (const file of prepared?.files ?? []) foreignCodeFiles.add(file);
@@ -224,17 +224,21 @@ function nodeSystem(options: NodeOptions, host: Host, run: RunBounds): System<Cl
  */
 function registerNodes(
   clusterSystem: System<ClusterDraft>,
-  nodes: RunningNodes,
-  rules: ClusterRules,
+  nodes: BlackBoxClusterRuntime,
+  rules: ClusterEnvironment,
   given: PreSearchFacts,
 ): void {
   const original = new UnwrappedNodeSystem(clusterSystem);
   const field = nodes.fields.nodes;
   // A wrapper's steps may read any part of the state.
   const accountWith = (added: ClusterProperties) =>
-    clusterAccountOf(nodes, rules, { ...given, own: { ...given.own, ...added }, read: new Set([ANY_FIELD]) });
-  noteForeignAssumptions(field, (run) => assumptionsOfRun(rules, run));
-  attachForeignRunRemarks(field, (wrapper) => original.accountWithin(wrapper, accountWith));
+    clusterRunRemarksOf(nodes, rules, {
+      ...given,
+      own: { ...given.own, ...added },
+      read: new Set([ANY_FIELD]),
+    });
+  noteForeignCodeAssumptions(field, (run) => assumptionsOfRun(rules, run));
+  attachForeignCodeRemarks(field, (wrapper) => original.accountWithin(wrapper, accountWith));
   blackBoxesOfFields.set(field, nodes);
   setGeneratedSystemHooks(clusterSystem, {
     blackBox: nodes,
@@ -263,7 +267,7 @@ function clusterRulesOf(
     readonly pointFaults: readonly PointFault[];
   },
   inputs: InternedType<AddressedInput>,
-): ClusterRules {
+): ClusterEnvironment {
   const { bounds, deviations, script, properties, read, pointFaults } = run;
   const { network = "bags", timers = {}, requests = (id) => [`r${id}`] } = options;
   const hasFailingSends = options.sendFailed !== undefined;
@@ -272,12 +276,15 @@ function clusterRulesOf(
   const isEveryStepCounted = read.has("used") || read.has("spent");
   return {
     network,
-    queues: [...jobQueueNamesOf(options, bounds), ...(pointFaults.includes("pause") ? [RESUME_QUEUE] : [])],
+    queues: [
+      ...jobQueueNamesOf(options, bounds),
+      ...(pointFaults.includes("pause") ? [RESUME_JOB_QUEUE_NAME] : []),
+    ],
     hasFailingSends,
     budgets: positiveBudgets(budgets),
     allBudgets: budgets,
     requests: Array.from({ length: bounds.request ?? 0 }, (_, i) => {
-      const choices = asJson(
+      const choices = toPlainJsonValue(
         optionValueAtBounds((at) => requests(i + 1, at), bounds),
         `requests(${i + 1})`,
       );
@@ -322,7 +329,7 @@ function builtInProperties(
   run: {
     readonly words: Vocabulary<ClusterDraft>;
     readonly bounds: Bounds;
-    readonly recovery: RecoveryTest | undefined;
+    readonly recovery: ClusterRecoveryChecker | undefined;
   },
 ): ClusterProperties {
   const { words, bounds, recovery } = run;

@@ -1,21 +1,21 @@
 /** Validates the option `recovery`, and makes the plan of the test from it. */
 
 import { noSuchFieldError } from "../../modelling/schema/drafts/errors.ts";
-import { asJson } from "../../modelling/schema/plain/json.ts";
+import { toPlainJsonValue } from "../../modelling/schema/plain/json.ts";
 import { largerQuorumSize, majorityOf } from "../../specifications/refine/members.ts";
 import { optionValueAtBounds } from "./at-bounds.ts";
 import type { NodeOptions } from "./node-options.ts";
-import type { RecoveryPlan } from "./recovery/plan.ts";
+import type { RecoveryCheckSettings } from "./recovery/plan.ts";
 
 /** Each set of nodes that may be down is tried. */
 const MAX_NODES = 9;
 const FIELDS = ["elects", "keepsAlive", "request", "leavesJoint"];
 
 /** `undefined` if the model does not ask for `recovers`.  @throws TypeError */
-export function recoveryPlanOf(
+export function recoveryCheckSettingsOf(
   options: NodeOptions,
   bounds: { readonly [name: string]: number },
-): RecoveryPlan | undefined {
+): RecoveryCheckSettings | undefined {
   const { name, timers = {}, quorum = majorityOf, requests = (id) => [`r${id}`] } = options;
   const recovery = optionValueAtBounds(options.recovery, bounds);
   if (!recovery) return undefined;
@@ -47,7 +47,7 @@ export function recoveryPlanOf(
         : optionValueAtBounds((own) => requests(id, own), bounds)?.[0];
       if (request === undefined)
         throw new TypeError(`${name}: recovers needs a write with the id ${id}: give recovery.request`);
-      return asJson(request, "the request of recovery");
+      return toPlainJsonValue(request, "the request of recovery");
     },
     needed: largerQuorumSize(quorum),
     keepsMessages: options.network === "channels",

@@ -13,7 +13,7 @@ import type {
 } from "../../modelling/model/black-box.ts";
 import { ASSUMPTION_PREFIX } from "../../modelling/model/foreign-code.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { PackedSteps } from "../../modelling/model/packed-steps.ts";
+import type { PackedSuccessorGenerator } from "../../modelling/model/packed-steps.ts";
 import {
   initialStates,
   type PlainStep,
@@ -23,9 +23,14 @@ import {
 } from "../../modelling/model/plain.ts";
 import type { StepSummary } from "../../modelling/model/step-summary.ts";
 import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { Disagreement, type Path } from "../../search/explore/paths/find-paths.ts";
-import { internValue, NodeCallCache, type NodeSetup, type RememberedCall } from "./calls/node-calls.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
+import { Disagreement, type PlainDataPath } from "../../search/explore/paths/find-paths.ts";
+import {
+  type CachedNodeCall,
+  internValue,
+  NodeCallCache,
+  type NodeHostingSetup,
+} from "./calls/node-calls.ts";
 import { sharedCallCache } from "./calls/shared-calls.ts";
 import { type LocalState, toHostInput } from "./calls/values.ts";
 import { highCardinalityFieldsText } from "./calls/varied-fields.ts";
@@ -34,24 +39,24 @@ import { NoveltySearch } from "./novelty/novelty-search.ts";
 import { ClusterStepper } from "./random/cluster-stepper.ts";
 import { Cluster } from "./steps/cluster.ts";
 import { ClusterActions } from "./steps/cluster-actions.ts";
-import { type ClusterRules, hasRunRestrictions } from "./steps/cluster-rules.ts";
+import { type ClusterEnvironment, hasSearchRestrictions } from "./steps/cluster-rules.ts";
 import { DeviationBoundedSteps } from "./steps/deviating-steps.ts";
 import { SCHEDULE_DEVIATION_ACTIONS } from "./steps/deviations.ts";
 import { crashStatesBetweenCalls, type NodeMove, stateAfterCrash } from "./steps/node-moves.ts";
 import { compilePackedClusterSteps } from "./steps/packed-steps.ts";
 import { NodeStepListCache } from "./steps/site-steps.ts";
-import { type ClusterDraft, clusterFieldsOf } from "./steps/state.ts";
-import { writeAndLossNotes } from "./steps/step-notes.ts";
-import { inputKindOf, summaryOfMove, summaryOfNetwork } from "./steps/step-summary.ts";
+import { type ClusterDraft, clusterStateFieldTypes } from "./steps/state.ts";
+import { diskWriteAndLossNotes } from "./steps/step-notes.ts";
+import { inputKindOf, summarizeNetworkStep, summarizeNodeStep } from "./steps/step-summary.ts";
 import { findAsymmetry, type SymmetryRules } from "./verify/find-asymmetry.ts";
 import { verifyCallDeterminism } from "./verify/verify-calls.ts";
 import { verifyDroppedMessages } from "./verify/verify-drops.ts";
 
-export class RunningNodes implements BlackBoxNodes {
-  readonly fields: ReturnType<typeof clusterFieldsOf>;
+export class BlackBoxClusterRuntime implements BlackBoxNodes {
+  readonly fields: ReturnType<typeof clusterStateFieldTypes>;
   readonly actions: ClusterActions;
-  readonly #nodes: NodeSetup;
-  readonly #rules: ClusterRules;
+  readonly #nodes: NodeHostingSetup;
+  readonly #rules: ClusterEnvironment;
   readonly #satisfiedBy: SymmetryRules["satisfiedBy"];
   #generation = -1;
   #calls!: NodeCallCache;
@@ -62,11 +67,11 @@ export class RunningNodes implements BlackBoxNodes {
   readonly #lists = new WeakMap<Cluster, NodeStepListCache>();
   #keepsAllMessages = false;
 
-  constructor(nodes: NodeSetup, rules: ClusterRules, satisfiedBy: SymmetryRules["satisfiedBy"]) {
+  constructor(nodes: NodeHostingSetup, rules: ClusterEnvironment, satisfiedBy: SymmetryRules["satisfiedBy"]) {
     this.#satisfiedBy = satisfiedBy;
     this.#nodes = nodes;
     this.#rules = rules;
-    this.fields = clusterFieldsOf(nodes, rules);
+    this.fields = clusterStateFieldTypes(nodes, rules);
     this.actions = new ClusterActions(() => this.cluster, rules, this.fields);
   }
 
@@ -90,7 +95,7 @@ export class RunningNodes implements BlackBoxNodes {
     return this.#clusters[which];
   }
 
-  packedSteps(instance: Instance): PackedSteps {
+  packedSteps(instance: Instance): PackedSuccessorGenerator {
     const { cluster } = this;
     const deviations = this.actions.deviationsOf(cluster);
     if (deviations !== undefined) return new DeviationBoundedSteps(instance, cluster, deviations);
@@ -112,7 +117,7 @@ export class RunningNodes implements BlackBoxNodes {
   }
 
   get isRestricted(): boolean {
-    return hasRunRestrictions(this.#rules);
+    return hasSearchRestrictions(this.#rules);
   }
 
   get hasOwnProperties(): boolean {
@@ -193,7 +198,7 @@ export class RunningNodes implements BlackBoxNodes {
 
   adopt(state: object, from: BlackBoxNodes): object {
     const own = this.calls;
-    const other = (from as RunningNodes).calls;
+    const other = (from as BlackBoxClusterRuntime).calls;
     const { locals, inputs } = this.#nodes;
     const nodes = (state as { readonly nodes: readonly LocalState[] }).nodes.map((local) => {
       const [start, ...others] = other
@@ -226,7 +231,7 @@ export class RunningNodes implements BlackBoxNodes {
   #successorsOf(local: number): number[] {
     const { calls } = this;
     const known = [...(calls.known.get(local)?.values() ?? [])];
-    const within = (call: RememberedCall): number[] =>
+    const within = (call: CachedNodeCall): number[] =>
       this.cluster.moves
         .cutsOf(call)
         .map(({ effects, lostWrites }) => stateAfterCrash(calls, local, { call, effects }, lostWrites));
@@ -236,7 +241,7 @@ export class RunningNodes implements BlackBoxNodes {
     return [...new Set([...known.map(({ next }) => next), ...downs])];
   }
 
-  withAllMessages(instance: Instance, path: Path): Path {
+  withAllMessages(instance: Instance, path: PlainDataPath): PlainDataPath {
     this.#keepsAllMessages = true;
     try {
       const first = initialStates(instance)[0]!;
@@ -255,7 +260,7 @@ export class RunningNodes implements BlackBoxNodes {
     }
   }
 
-  disagreementOn({ first, steps }: Path): string | undefined {
+  disagreementOn({ first, steps }: PlainDataPath): string | undefined {
     const histories: number[][] = Array.from({ length: this.#nodes.count }, () => []);
     const later = steps.flatMap(({ label }, i) => this.#movesOf(steps[i - 1]?.after ?? first, label));
     const parts = [...this.#movesOf(), ...later].flatMap(({ at, move }) =>
@@ -298,23 +303,26 @@ export class RunningNodes implements BlackBoxNodes {
     if (!this.#rules.canCrash) return [];
     const { nodes } = before as { readonly nodes: readonly LocalState[] };
     return this.#movesOf(before, step).flatMap(({ at, move }) =>
-      writeAndLossNotes(this.#nodes, nodes[at]!, move),
+      diskWriteAndLossNotes(this.#nodes, nodes[at]!, move),
     );
   }
 
   summaryOf(before: object, { label, after }: PlainStep): StepSummary {
     const [moved] = this.#movesOf(before, label);
-    if (moved === undefined) return summaryOfNetwork(label);
+    if (moved === undefined) return summarizeNetworkStep(label);
     const nodeIn = (state: object): LocalState =>
       (state as { readonly nodes: readonly LocalState[] }).nodes[moved.at]!;
     const node = { ...moved, before: nodeIn(before), after: nodeIn(after) };
-    return summaryOfMove(this.#nodes, node, this.#rules.canCrash);
+    return summarizeNodeStep(this.#nodes, node, this.#rules.canCrash);
   }
 
   /** The moves of the nodes in a step, or at their first start. */
   #movesOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): { at: number; move: NodeMove }[] {
     if (before === undefined) return this.cluster.start().map((move, at) => ({ at, move }));
-    const draft = plainDraftOf({ root: new RecordPlace(this.fields) }, { state: before }) as ClusterDraft;
+    const draft = plainDraftOf(
+      { root: new MutableRecordType(this.fields) },
+      { state: before },
+    ) as ClusterDraft;
     const found = this.actions.stepOf(draft, step!);
     return found === undefined ? [] : [found];
   }

@@ -1,13 +1,16 @@
 /** What a verdict on black-box nodes also assumes if the run is not the one for which `nodeModel` has chosen the steps. */
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
-import { ASSUMPTION_PREFIX, type CheckedSettings } from "../../modelling/model/foreign-code.ts";
+import { ASSUMPTION_PREFIX, type CheckedRunScope } from "../../modelling/model/foreign-code.ts";
 import type { ModelRunRemarks, System } from "../../modelling/model/model.ts";
 import { modelBuilderFunctions } from "../../modelling/model/vocabulary.ts";
-import type { ClusterRules } from "./steps/cluster-rules.ts";
+import type { ClusterEnvironment } from "./steps/cluster-rules.ts";
 import type { ClusterProperties } from "./verify/own-properties.ts";
 
-export const assumptionsOfRun = (rules: ClusterRules, { properties, budgets }: CheckedSettings): string[] => [
+export const assumptionsOfRun = (
+  rules: ClusterEnvironment,
+  { properties, budgets }: CheckedRunScope,
+): string[] => [
   ...(rules.requests.length > 0 && !properties.includes("no-trap")
     ? [assumptionText("unasked-answers")]
     : []),

@@ -10,15 +10,15 @@
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate } from "../../modelling/model/instance.ts";
 import { bitCount } from "../../modelling/schema/drafts/layout.ts";
-import { type ExploreOptions, explore, type SearchEnding } from "../../search/explore/explore.ts";
+import { type ExploreOptions, explore, type SearchEndReason } from "../../search/explore/explore.ts";
 import { runToCompletion } from "../../search/explore/paths/interruptible.ts";
 import { type BoundsPoint, extrapolateGrowth } from "./growth.ts";
 import {
-  diagonalPoints,
+  diagonalBoundsPoints,
   requestedBoundsPoint,
   type ShrinkableBound,
   shrinkableBounds,
-  smallerPoints,
+  smallerBoundsPoints,
 } from "./samples.ts";
 
 /** A run at some bounds. */
@@ -54,7 +54,7 @@ export interface CostEstimate {
   readonly bytes: Estimate | undefined;
 }
 
-export interface EstimateOptions {
+export interface CostEstimateOptions {
   readonly properties: readonly string[];
   /** The reductions to apply at given bounds. */
   readonly reductionAt?: (instance: Instance) => Pick<ExploreOptions, "groups" | "dead" | "order">;
@@ -74,7 +74,7 @@ export class FaultyModel extends Error {
 }
 
 /** Estimates the cost of a check of `instance`, in at most about `maxSeconds`.  @throws FaultyModel */
-export function estimateCost(instance: Instance, options: EstimateOptions): CostEstimate {
+export function estimateCost(instance: Instance, options: CostEstimateOptions): CostEstimate {
   const deadline = performance.now() + options.maxSeconds * 1000;
   const own = measureSearch(instance, options, deadline);
   const { cost, fault } = own;
@@ -117,10 +117,10 @@ function scaleCosts(
 }
 
 /** Endings that more time would not change. */
-const FINISHED: readonly SearchEnding[] = ["complete", "violation"];
+const FINISHED: readonly SearchEndReason[] = ["complete", "violation"];
 
 interface Run {
-  readonly ending: SearchEnding;
+  readonly ending: SearchEndReason;
   /** The model's error, if any. */
   readonly fault: string | undefined;
   readonly cost: MeasuredRun;
@@ -130,7 +130,7 @@ interface Run {
 function smallerRuns(
   instance: Instance,
   sizes: readonly ShrinkableBound[],
-  options: EstimateOptions & { readonly deadline: number },
+  options: CostEstimateOptions & { readonly deadline: number },
 ): Map<string, MeasuredRun> {
   const point = requestedBoundsPoint(sizes);
   const runs = new Map<string, MeasuredRun>();
@@ -145,10 +145,10 @@ function smallerRuns(
     if (ending === "complete") runs.set(at.join(), cost);
     else cut.push(at);
   };
-  const towards = diagonalPoints(point);
+  const towards = diagonalBoundsPoints(point);
   towards.forEach(measure);
   const near = towards.findLast((at) => runs.has(at.join())) ?? point.map(() => 0);
-  smallerPoints(point, near).forEach(measure);
+  smallerBoundsPoints(point, near).forEach(measure);
   return runs;
 }
 
@@ -173,7 +173,7 @@ function instanceAt(
 /** Explores for at most a share of the time until `deadline`. */
 function measureSearch(
   instance: Instance,
-  { properties, reductionAt }: EstimateOptions,
+  { properties, reductionAt }: CostEstimateOptions,
   deadline: number,
 ): Run {
   const reductions = reductionAt?.(instance);

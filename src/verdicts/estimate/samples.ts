@@ -50,7 +50,7 @@ export function requestedBoundsPoint(sizes: readonly ShrinkableBound[]): BoundsP
 }
 
 /** The points on the diagonal towards `point`, smallest first, excluding `point`. */
-export function diagonalPoints(point: BoundsPoint): BoundsPoint[] {
+export function diagonalBoundsPoints(point: BoundsPoint): BoundsPoint[] {
   const longest = Math.max(0, ...point);
   return Array.from({ length: longest }, (_, i) => point.map((value) => Math.max(0, value - (longest - i))));
 }
@@ -59,7 +59,7 @@ export function diagonalPoints(point: BoundsPoint): BoundsPoint[] {
  * All points below `point`. Those at about the height of `near` or above predict it best and come first, in ascending
  * order. The others follow in descending order.
  */
-export function smallerPoints(point: BoundsPoint, near: BoundsPoint): BoundsPoint[] {
+export function smallerBoundsPoints(point: BoundsPoint, near: BoundsPoint): BoundsPoint[] {
   let points: BoundsPoint[] = [[]];
   for (const value of point) {
     points = points.flatMap((prefix) => Array.from({ length: value + 1 }, (_, next) => [...prefix, next]));

@@ -52,14 +52,14 @@ export interface Certificate extends CertifiedRunSettings {
 }
 
 /** The model and the tool that a run came from. */
-export interface Provenance {
+export interface RunProvenance {
   readonly target: string;
   readonly digest: string;
   readonly tool: Certificate["tool"];
 }
 
 /** The certificate of a run that holds. */
-export function certify(run: Run, { target, digest, tool }: Provenance): Certificate {
+export function certificateOfRun(run: Run, { target, digest, tool }: RunProvenance): Certificate {
   const { bounds, faults, theorem, states, transitions, depth, exact, collisionProbability } = run;
   const { reductions, coverage, workers, seconds, properties, assumptions } = run;
   return {

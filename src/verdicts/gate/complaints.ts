@@ -2,7 +2,7 @@
 
 import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 import { incompleteProofReason } from "../judge/proof.ts";
-import { earlyEndText, isRunUndecided, type Run, unconfirmedViolationTexts } from "../judge/run.ts";
+import { isRunUndecided, type Run, searchStopReasonText, unconfirmedViolationTexts } from "../judge/run.ts";
 import type { QualityGate } from "./gates.ts";
 import { mutantResultOf } from "./mutants.ts";
 import type { SuiteOutcome } from "./outcome.ts";
@@ -65,7 +65,7 @@ function aboutEnding(run: Run, index: number): SuiteDiagnostic[] {
     return [complaint(rule, index, incompleteProofReason(proof), proof.counterexample?.name)];
   }
   return isRunUndecided(run)
-    ? [complaint("inconclusive", index, unconfirmedViolationTexts(run)[0] ?? earlyEndText(limit))]
+    ? [complaint("inconclusive", index, unconfirmedViolationTexts(run)[0] ?? searchStopReasonText(limit))]
     : [];
 }
 
@@ -79,6 +79,6 @@ function aboutProperties({ expected, properties }: Run, index: number): SuiteDia
 function aboutMutant(name: string, run: Run): SuiteDiagnostic[] {
   const result = mutantResultOf(run);
   if (result !== "failed" && result !== "inconclusive") return [];
-  const message = `mutant ${name}: ${run.failure?.message ?? earlyEndText(run.limit)}`;
+  const message = `mutant ${name}: ${run.failure?.message ?? searchStopReasonText(run.limit)}`;
   return [complaint(result === "failed" ? "failure" : "inconclusive", null, message)];
 }

@@ -2,8 +2,8 @@
 
 import type { Assignments } from "../../modelling/model/assignments.ts";
 import { EXIT_INCONCLUSIVE, EXIT_INTERRUPTED, EXIT_VIOLATED, gravestExitCode } from "../judge/exit-codes.ts";
-import { earlyEndText, exitCodeOf, holdsNonVacuously, type Run } from "../judge/run.ts";
-import type { ShownMutation, SourcePlace } from "../mutate/mutation.ts";
+import { exitCodeOf, holdsNonVacuously, type Run, searchStopReasonText } from "../judge/run.ts";
+import type { MutationDescription, SourcePlace } from "../mutate/mutation.ts";
 
 export interface MutationTestResult {
   readonly target: string;
@@ -33,7 +33,7 @@ export interface MutationTestResult {
  */
 export type MutantFate = "caught" | "caught beyond" | "survives" | "not called" | "undecided" | "not tried";
 
-export interface GeneratedMutant extends ShownMutation {
+export interface GeneratedMutant extends MutationDescription {
   readonly fate: MutantFate;
   readonly caught: MutantKillingCheck | null;
   /** The searches that leave it undecided. Absent for any other fate. */
@@ -88,7 +88,7 @@ export const caughtAtLargerBoundText = ({ name, from, to }: RaisedBound): string
 
 /** Why a suite does not accept the result, a sentence for each reason. */
 export function mutationTestFailures({ target, runs, mutants, limit, repeat }: MutationTestResult): string[] {
-  if (limit !== null) return [`the mutants of ${target} were not all tried: ${earlyEndText(limit)}`];
+  if (limit !== null) return [`the mutants of ${target} were not all tried: ${searchStopReasonText(limit)}`];
   if (!runs.every(holdsNonVacuously))
     return [`${target} has no mutants, since it does not pass itself; run: ${repeat}`];
   return mutants.flatMap(({ file, line, column, kind, caught }) =>

@@ -3,7 +3,7 @@
 import type { Assignments } from "../../modelling/model/assignments.ts";
 import type { ViolationSignature } from "../triage/signature.ts";
 
-export const DEFAULT_KNOWN_FILE = "muchado.known.json";
+export const DEFAULT_KNOWN_VIOLATIONS_FILE = "muchado.known.json";
 
 /** The content of `muchado.known.json`. It is validated against `known.schema.json`. */
 export interface KnownViolations {

@@ -5,7 +5,7 @@ import type { Mutant, PinnedRun } from "../../modelling/model/catalog.ts";
 import type { Run } from "../judge/run.ts";
 
 /** A mutant with its runs: first at the bounds where it should be caught, then at smaller ones where it should not. */
-export interface TriedMutant {
+export interface MutantWithRuns {
   readonly mutant: Mutant;
   readonly runs: readonly { readonly at: PinnedRun; readonly run: Run }[];
 }
@@ -18,7 +18,7 @@ export function mutantResultOf({ verdict, failure }: Run): MutantResult {
 }
 
 /** A message for each run whose result is not the expected one. Runs that failed or were cut short do not count. */
-export function unexpectedResults({ mutant, runs }: TriedMutant): string[] {
+export function unexpectedMutantRunMessages({ mutant, runs }: MutantWithRuns): string[] {
   return runs.flatMap(({ at, run }, i) => {
     const expected: MutantResult = i === 0 && mutant.survives === undefined ? "killed" : "survives";
     const fate = mutantResultOf(run);

@@ -4,14 +4,14 @@ import { EXIT_ERROR, EXIT_INCONCLUSIVE, EXIT_VACUOUS, gravestExitCode } from "..
 import { exitCodeOf, type Run, type Verdict, verdictOf } from "../judge/run.ts";
 import type { GateFailure } from "./gates.ts";
 import type { MutationTestResult } from "./generated-mutants.ts";
-import { mutantResultOf, type TriedMutant } from "./mutants.ts";
+import { type MutantWithRuns, mutantResultOf } from "./mutants.ts";
 
 export interface SuiteOutcome {
   readonly tool: { readonly name: string; readonly version: string };
   readonly verdict: Verdict;
   readonly exitCode: number;
   readonly runs: readonly Run[];
-  readonly mutants: readonly TriedMutant[];
+  readonly mutants: readonly MutantWithRuns[];
   /** Absent if the configuration generates no mutants. */
   readonly generated?: readonly MutationTestResult[];
   /** The gates that failed. A run may hold and still fail a gate. */

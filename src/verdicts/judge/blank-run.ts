@@ -15,7 +15,7 @@ export interface Circumstances {
 }
 
 /** Inconclusive, with nothing found, and nothing known of a model. */
-export function blankRunWithoutModel({
+export function blankRunResultWithoutModel({
   target,
   workers,
   seconds,
@@ -48,11 +48,11 @@ export function blankRunWithoutModel({
 }
 
 /** Inconclusive, with nothing found. */
-export function blankRun(instance: Instance, circumstances: Circumstances): Run {
+export function blankRunResult(instance: Instance, circumstances: Circumstances): Run {
   const { model, bounds, budgets } = instance;
   const warnings = [...instance.warnings, ...elementWriteWarnings(model)];
   return {
-    ...blankRunWithoutModel(circumstances),
+    ...blankRunResultWithoutModel(circumstances),
     theorem: model.theorem ?? null,
     bounds,
     ...(model.unbounded && { unbounded: model.unbounded }),

@@ -2,7 +2,7 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { Progress } from "../../search/explore/explore.ts";
-import { blankRun, type Circumstances } from "./blank-run.ts";
+import { blankRunResult, type Circumstances } from "./blank-run.ts";
 import { failureFromMessage, type Run, type SearchLimitKind } from "./run.ts";
 
 /** An inconclusive run that failed with `message`. `seen` is the last known progress of the search. */
@@ -14,10 +14,14 @@ export function runEndedByError(
 ): Run {
   const { states = 0, transitions = 0, depth = 0, bytes = 0 } = seen ?? {};
   const failure = failureFromMessage(message);
-  return { ...blankRun(instance, circumstances), failure, states, transitions, depth, bytes };
+  return { ...blankRunResult(instance, circumstances), failure, states, transitions, depth, bytes };
 }
 
 /** Inconclusive because `limit` was met before the search began. */
-export function unbegunRun(instance: Instance, limit: SearchLimitKind, circumstances: Circumstances): Run {
-  return { ...blankRun(instance, circumstances), limit };
+export function runStoppedBeforeSearch(
+  instance: Instance,
+  limit: SearchLimitKind,
+  circumstances: Circumstances,
+): Run {
+  return { ...blankRunResult(instance, circumstances), limit };
 }

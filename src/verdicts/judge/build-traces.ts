@@ -6,14 +6,14 @@ import type { Property, SafetyProperty } from "../../modelling/model/property.ts
 import { isLivenessProperty, witnessNamesOf } from "../../modelling/model/property.ts";
 import type { StateWithPredecessor } from "../../modelling/model/violation.ts";
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
-import { type Path, ShortestPathBuilder } from "../../search/explore/paths/find-paths.ts";
+import { type PlainDataPath, ShortestPathBuilder } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import type { Finding } from "../../search/explore/properties/finding.ts";
 import type { ModelError } from "../../search/explore/steps/model-error.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import { makeCallStepsContiguous } from "../trace/gather-calls.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { JudgedProperties, JudgedProperty } from "./judge-properties.ts";
+import type { PropertyResultsWithFailure, PropertyResultWithLimit } from "./judge-properties.ts";
 import {
   attachTraceToResult,
   confirmViolation,
@@ -27,13 +27,13 @@ import type { ToolOrModelFailure } from "./run.ts";
 export function* buildTraces(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
-): Interruptible<JudgedProperties> {
+): Interruptible<PropertyResultsWithFailure> {
   const paths = new ShortestPathBuilder(instance, exploration, [
     ...exploration.violations,
     ...exploration.witnesses,
   ]);
   const answers = yield* judgeAllProperties(instance, circumstances, function* (name, property) {
-    const results: JudgedProperty[] = [];
+    const results: PropertyResultWithLimit[] = [];
     if (!isLivenessProperty(property) && property.kind !== "sometimes")
       results.push(yield* judgeProperty(instance, exploration, paths, name, property));
     for (const key of witnessNamesOf(name, property))
@@ -56,7 +56,7 @@ function* judgeProperty(
   paths: ShortestPathBuilder,
   name: string,
   property: SafetyProperty<unknown>,
-): Interruptible<JudgedProperty> {
+): Interruptible<PropertyResultWithLimit> {
   const common = { name, kind: property.kind };
   const violation = violations.find((finding) => finding.property === name);
   if (violation === undefined) {
@@ -95,7 +95,7 @@ function* judgeWitness(
   paths: ShortestPathBuilder,
   name: string,
   property: Property<unknown>,
-): Interruptible<JudgedProperty> {
+): Interruptible<PropertyResultWithLimit> {
   const common = { name, kind: "sometimes" as const };
   const witness = witnesses.find((finding) => finding.property === name);
   if (witness !== undefined) {
@@ -120,7 +120,11 @@ function* judgeWitness(
 }
 
 /** The path to a finding. For black-box nodes, the messages that the search has dropped are put back into its states. */
-function* wholePath(instance: Instance, paths: ShortestPathBuilder, finding: Finding): Interruptible<Path> {
+function* wholePath(
+  instance: Instance,
+  paths: ShortestPathBuilder,
+  finding: Finding,
+): Interruptible<PlainDataPath> {
   const path = yield* paths.to(finding);
   return blackBoxOf(instance)?.withAllMessages(instance, path) ?? path;
 }

@@ -9,14 +9,14 @@ import { findViolatingRun, isLeadsToTriggerReachable } from "../../search/livene
 import { lassoLoopOf, lassoViolationText } from "../../search/liveness/describe-run.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import type { Circumstances } from "./blank-run.ts";
-import type { JudgedProperties, JudgedProperty } from "./judge-properties.ts";
+import type { PropertyResultsWithFailure, PropertyResultWithLimit } from "./judge-properties.ts";
 import { attachTraceToResult, judgeAllProperties } from "./judge-properties.ts";
 
 /** The results for the liveness properties, each violation with its fair loop. */
 export function checkLiveness(
   { instance, exploration }: FinishedSearch,
   circumstances: Pick<Circumstances, "properties">,
-): Interruptible<JudgedProperties> {
+): Interruptible<PropertyResultsWithFailure> {
   return judgeAllProperties(instance, circumstances, function* (name, property) {
     return isLivenessProperty(property) ? [yield* checkProperty(instance, exploration, name, property)] : [];
   });
@@ -28,7 +28,7 @@ function* checkProperty(
   exploration: Exploration,
   name: string,
   property: LivenessProperty<unknown>,
-): Interruptible<JudgedProperty> {
+): Interruptible<PropertyResultWithLimit> {
   const undecided = { name, kind: property.kind, verdict: "inconclusive", why: null, trace: null } as const;
   if (exploration.ending !== "complete") return { result: undecided };
   try {

@@ -29,7 +29,7 @@ export interface ComposedTheorem {
 }
 
 /** A run, and its model's role in a composed theorem. */
-export interface ComposableRun {
+export interface RunWithCompositionRole {
   readonly run: Run;
   readonly composes: Model["composes"];
   /** Names of the properties that say that it refines the ADO. */
@@ -38,7 +38,7 @@ export interface ComposableRun {
   readonly omitsLateRequests?: boolean;
 }
 
-export function composableRunOf(instance: Instance, run: Run): ComposableRun {
+export function runWithCompositionRole(instance: Instance, run: Run): RunWithCompositionRole {
   const { model, properties, budgets } = instance;
   const refinements = properties.flatMap(([name, property]) =>
     property.kind === "refines" && isAdoSpecification(property.specification) ? [name] : [],
@@ -48,7 +48,7 @@ export function composableRunOf(instance: Instance, run: Run): ComposableRun {
 }
 
 /** Pairs every program with every protocol, in run order. Skips runs that prove nothing on their own. */
-export function composedTheorems(parts: readonly ComposableRun[]): ComposedTheorem[] {
+export function composedTheorems(parts: readonly RunWithCompositionRole[]): ComposedTheorem[] {
   const sound = parts.filter(({ run }) => isComplete(run));
   const programs = sound.filter(({ composes, run }) => composes === "program" && actsOnPushes(run));
   const protocols = sound.filter((part) => part.composes === "protocol" && isRefinement(part));
@@ -88,6 +88,6 @@ function isComplete({ verdict, expected, vacuous, failure, theorem, simulation }
 }
 
 /** Does not require that the rounds sort to the published ADO; a separate property checks that. */
-function isRefinement({ run, refinements }: ComposableRun): boolean {
+function isRefinement({ run, refinements }: RunWithCompositionRole): boolean {
   return run.properties.some(({ name, verdict }) => refinements.includes(name) && verdict === "holds");
 }

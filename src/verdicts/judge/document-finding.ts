@@ -14,5 +14,8 @@ export function traceDocumentOfFinding(
   origin: Origin,
 ): Interruptible<TraceDocument> {
   const { bounds, faults, repeat } = { ...origin, ...tracesOf(run), ...finding };
-  return documentTraceInterruptibly(instanceAt(planned, bounds, faults), finding, { ...origin, repeat });
+  return documentTraceInterruptibly(instanceAt(planned, bounds, faults), finding, {
+    ...origin,
+    repeat,
+  });
 }

@@ -1,6 +1,6 @@
 /** The JSON result of a command: all runs and their combined verdict. */
 
-import type { PatchedStep, PatchedTrace } from "../trace/patched-trace.ts";
+import type { PatchEncodedStep, PatchEncodedTrace } from "../trace/patched-trace.ts";
 import { decodeStepsFromPatches, encodeStepsAsPatches, isLongTrace } from "../trace/patched-trace.ts";
 import type { FirstState, Trace, TraceStep } from "../trace/trace.ts";
 import type { ComposedTheorem } from "./compose.ts";
@@ -17,7 +17,7 @@ export interface ResultsDocument {
 }
 
 /** A trace. Each step of a long one has a JSON Patch in the place of its `state` and its `view`. */
-interface TraceJson extends Trace<FirstState, TraceStep | PatchedStep<TraceStep, "state" | "view">> {}
+interface TraceJson extends Trace<FirstState, TraceStep | PatchEncodedStep<TraceStep, "state" | "view">> {}
 
 interface PropertyJson extends Omit<PropertyResult, "trace"> {
   /** The counterexample or witness. It is a shortest one, except with `order` and in simulations. */
@@ -53,12 +53,12 @@ export function runToJson(run: Run): RunJson {
   };
 }
 
-export const documentToJson = (document: ResultsDocument) => ({
+export const resultsDocumentToJson = (document: ResultsDocument) => ({
   ...document,
   runs: document.runs.map(runToJson),
 });
 
-type LongTrace = PatchedTrace<FirstState, TraceStep, "state" | "view">;
+type LongTrace = PatchEncodedTrace<FirstState, TraceStep, "state" | "view">;
 
 /** The inverse of {@link runToJson}: restores the states of long traces. */
 export function runFromJson(run: Run): Run {

@@ -7,7 +7,7 @@ import { originalFunctionText } from "../../modelling/model/audit/sensors.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { childTypesOf } from "../../modelling/schema/parts.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import { OptionType, RangeType } from "../../modelling/schema/types/values.ts";
 
 /** The access path before a field: `s.`, `s.servers[at].`. */
@@ -37,7 +37,7 @@ export function idTruthinessWarnings({ root, model }: Instance): string[] {
 
 /** The fields that hold null or an id that can be 0, each with the printed name of id 0. */
 function fieldsOfFirstIds(type: AnySchemaType): [name: string, first: string][] {
-  const own = type instanceof RecordPlace ? type.fields : [];
+  const own = type instanceof MutableRecordType ? type.fields : [];
   const found = own.flatMap(([name, field]): [string, string][] =>
     field instanceof OptionType && field.some instanceof RangeType && field.some.low === 0
       ? [[name, field.some.print(0)]]

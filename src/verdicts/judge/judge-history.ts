@@ -18,7 +18,7 @@ import {
   suspectedInitialValue,
 } from "../../specifications/history/linearizability/suspects.ts";
 import type { Specification } from "../../specifications/history/objects/specifications.ts";
-import { resultOf } from "../../specifications/history/operations/history.ts";
+import { operationResultOf } from "../../specifications/history/operations/history.ts";
 import type { FailedCall } from "../../specifications/history/operations/history-recorder.ts";
 import type { Value } from "../../specifications/history/operations/value.ts";
 import { type HistoryVacuityEvidence, vacuityEvidenceOfCalls } from "./history-evidence.ts";
@@ -26,13 +26,13 @@ import { type HistoryVacuityEvidence, vacuityEvidenceOfCalls } from "./history-e
 export interface HistoryJudgement extends HistoryVacuityEvidence {
   readonly verdict: Linearizability["kind"];
   /** The limit that stopped the search; `null` if it reached a verdict. */
-  readonly limit: HistoryLimit | null;
+  readonly limit: HistoryCheckLimitKind | null;
   /** Whether the verdict is unknown because no call, or no read, has an answer. */
   readonly isVacuous: boolean;
   /** How many configurations were explored. */
   readonly configurations: number;
   /** In invocation order. Other fields refer to operations by their index in this list. */
-  readonly operations: readonly JudgedOperation[];
+  readonly operations: readonly ReportedHistoryOperation[];
   /** Every operation that took effect, in an order that explains all results; `null` where there is none. */
   readonly linearization: readonly number[] | null;
   readonly explanation: HistoryExplanation | null;
@@ -54,9 +54,9 @@ export interface HistoryProgress {
   readonly isInOrderOfTime: boolean;
 }
 
-export type HistoryLimit = "configurations" | "memory" | "time";
+export type HistoryCheckLimitKind = "configurations" | "memory" | "time";
 
-export interface JudgedOperation extends HistoryFileLocation {
+export interface ReportedHistoryOperation extends HistoryFileLocation {
   readonly client: string;
   /** Which of several independent objects is called; `null` if the history is about one. */
   readonly instance: string | null;
@@ -134,7 +134,7 @@ export function judgeHistory(
       method: operation.method,
       args: operation.args,
       isPending: operation.kind === "pending",
-      result: returnsNothing.has(operation.method) ? undefined : resultOf(operation),
+      result: returnsNothing.has(operation.method) ? undefined : operationResultOf(operation),
       ...historyFileLocationAt(recorded, operation.invoked),
       called: operation.invoked,
       ended: (operation.kind === "complete" ? operation.returned : operation.abandoned) ?? null,
@@ -166,7 +166,9 @@ export function judgeHistory(
       part: refuted.part.name,
       ...historyFileLocationAt(recorded, explanation.position),
       isNullRead:
-        specification.name === "register" && answered.method === "read" && resultOf(answered) === null,
+        specification.name === "register" &&
+        answered.method === "read" &&
+        operationResultOf(answered) === null,
       unwritten: refuted.unwritten?.value,
       failed: source === undefined ? null : failedCallOf(source),
       initial: suspectedInitialValue(explanation, calls, specification),

@@ -24,7 +24,7 @@ export interface IsolationJudgement extends HistoryVacuityEvidence {
   /** Whether the verdict is unknown because no transaction, or none that reads, committed for certain. */
   readonly isVacuous: boolean;
   /** In invocation order. Other fields refer to transactions by their index in this list. */
-  readonly transactions: readonly JudgedTransaction[];
+  readonly transactions: readonly ReportedTransaction[];
   /** All possibly committed transactions, in an order that explains their reads; `null` if no order is known. */
   readonly order: readonly number[] | null;
   /** Anomalies that each rule out every order. */
@@ -35,12 +35,12 @@ export interface IsolationJudgement extends HistoryVacuityEvidence {
   readonly doubts: readonly AmbiguousWriter[];
 }
 
-export interface JudgedTransaction extends Transaction, HistoryFileLocation {
+export interface ReportedTransaction extends Transaction, HistoryFileLocation {
   /** The line of the call in the file. */
   readonly line: number;
 }
 
-/** @param recorded read with `transactionRecording` */
+/** @param recorded read with `transactionLogFormat` */
 export function judgeIsolation(recorded: RecordedHistory, options: IsolationOptions): IsolationJudgement {
   const transactions = transactionsOf(recorded);
   const evidence = transactionVacuityEvidence(recorded, transactions);

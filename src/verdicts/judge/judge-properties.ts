@@ -1,6 +1,6 @@
 /** The parts of a verdict that searches and simulations share: results of single properties, and their traces. */
 
-import { auditPath } from "../../modelling/model/audit/audit.ts";
+import { auditTraceSteps } from "../../modelling/model/audit/audit.ts";
 import { PropertyMisuse } from "../../modelling/model/audit/breach.ts";
 import type { FailureBlame } from "../../modelling/model/blame.ts";
 import { blackBoxOf } from "../../modelling/model/generated-parts.ts";
@@ -14,7 +14,7 @@ import {
   violationReasonAt,
 } from "../../modelling/model/violation.ts";
 import { StateMisuse } from "../../modelling/schema/drafts/errors.ts";
-import type { Path } from "../../search/explore/paths/find-paths.ts";
+import type { PlainDataPath } from "../../search/explore/paths/find-paths.ts";
 import { Disagreement } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { Interrupted } from "../../search/explore/paths/interruptible.ts";
@@ -25,13 +25,13 @@ import type { PropertyResult, SearchLimitKind, ToolOrModelFailure } from "./run.
 import { failureFromMessage } from "./run.ts";
 
 /** The result for one property. `limit` is set if a limit prevented building its trace. */
-export interface JudgedProperty {
+export interface PropertyResultWithLimit {
   readonly result: PropertyResult;
   readonly limit?: SearchLimitKind;
 }
 
 /** The results for all checked properties. */
-export interface JudgedProperties {
+export interface PropertyResultsWithFailure {
   readonly results: readonly PropertyResult[];
   readonly failure: ToolOrModelFailure | null;
   /** Whether a trace failed to replay. There are no results then. */
@@ -44,10 +44,10 @@ export interface JudgedProperties {
 export function* judgeAllProperties(
   instance: Instance,
   { properties }: Pick<Circumstances, "properties">,
-  judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly JudgedProperty[]>,
-): Interruptible<JudgedProperties> {
-  const judged: JudgedProperty[] = [];
-  const failed = (failure: ToolOrModelFailure): JudgedProperties => ({
+  judgeOne: (name: string, property: Property<unknown>) => Interruptible<readonly PropertyResultWithLimit[]>,
+): Interruptible<PropertyResultsWithFailure> {
+  const judged: PropertyResultWithLimit[] = [];
+  const failed = (failure: ToolOrModelFailure): PropertyResultsWithFailure => ({
     results: [],
     failure,
     hasDisagreed: true,
@@ -78,7 +78,7 @@ export function* attachTraceToResult(
   result: Omit<PropertyResult, "trace">,
   steps: number,
   describe: () => Interruptible<Pick<PropertyResult, "trace"> & Partial<PropertyResult>>,
-): Interruptible<JudgedProperty> {
+): Interruptible<PropertyResultWithLimit> {
   try {
     return { result: { ...result, ...(yield* describe()) } };
   } catch (error) {
@@ -117,9 +117,13 @@ export function violationReasonAtStep(
 }
 
 /** Rechecks on plain states that the end of a path violates a property, and says why. @throws Disagreement if it does not. */
-export function confirmViolation(instance: Instance, path: Path, property: SafetyProperty<unknown>): Reason {
+export function confirmViolation(
+  instance: Instance,
+  path: PlainDataPath,
+  property: SafetyProperty<unknown>,
+): Reason {
   const states = [path.first, ...path.steps.map(({ after }) => after)];
-  auditPath(
+  auditTraceSteps(
     instance,
     path,
     instance.properties.filter(([, other]) => other === property),

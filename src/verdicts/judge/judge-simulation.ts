@@ -7,9 +7,9 @@ import type { Interruptible } from "../../search/explore/paths/interruptible.ts"
 import type { SimulationResult } from "../../search/simulate/simulate.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import { makeCallStepsContiguous } from "../trace/gather-calls.ts";
-import { blankRun, type Circumstances } from "./blank-run.ts";
+import { blankRunResult, type Circumstances } from "./blank-run.ts";
 import { coverageOf } from "./coverage.ts";
-import type { JudgedProperty } from "./judge-properties.ts";
+import type { PropertyResultWithLimit } from "./judge-properties.ts";
 import {
   attachTraceToResult,
   confirmViolation,
@@ -21,7 +21,7 @@ import type { Run, SimulationFigures } from "./run.ts";
 import { findVacuity, vacuityMessages } from "./vacuity.ts";
 
 /** Facts about a run that the caller supplies, because the simulation does not know them. */
-export interface SimulationCircumstances extends Circumstances {
+export interface SimulationRunContext extends Circumstances {
   readonly simulation: Pick<SimulationFigures, "seed" | "strategy" | "maxSteps">;
 }
 
@@ -29,7 +29,7 @@ export interface SimulationCircumstances extends Circumstances {
 export function* judgeSimulation(
   instance: Instance,
   result: SimulationResult,
-  circumstances: SimulationCircumstances,
+  circumstances: SimulationRunContext,
 ): Interruptible<Run> {
   const { ending, fault, violation, fired, taken, runs, longest, events } = result;
   const {
@@ -44,7 +44,7 @@ export function* judgeSimulation(
   const unwitnessed = results.filter(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   const isViolated = results.some(({ verdict }) => verdict === "violated");
   return {
-    ...blankRun(instance, circumstances),
+    ...blankRunResult(instance, circumstances),
     theorem: null,
     verdict: isViolated ? "violated" : "inconclusive",
     limit: ending === "violation" || ending === "fault" ? limit : ending,
@@ -76,8 +76,8 @@ function* resultsOf(
   { violation, witnesses }: SimulationResult,
   name: string,
   property: Property<unknown>,
-): Interruptible<readonly JudgedProperty[]> {
-  const results: JudgedProperty[] = [];
+): Interruptible<readonly PropertyResultWithLimit[]> {
+  const results: PropertyResultWithLimit[] = [];
   if (property.kind !== "sometimes") {
     const common = { name, kind: property.kind };
     if (violation?.property !== name || isLivenessProperty(property))

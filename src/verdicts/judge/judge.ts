@@ -8,9 +8,9 @@
  * trace is replayed on plain data first. One that does not replay makes the run fail, and is never shown as a counterexample.
  */
 
-import { assumptionFields } from "../../base/explanations/assumptions.ts";
+import { runAssumptionFields } from "../../base/explanations/assumptions.ts";
 import { formatCount } from "../../base/format-count.ts";
-import { foreignRunRemarksIn } from "../../modelling/model/foreign-code.ts";
+import { foreignCodeRemarksIn } from "../../modelling/model/foreign-code.ts";
 import { unrequestedFaultNames } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed, systemOf } from "../../modelling/model/instance.ts";
 import type { ModelRunRemarks } from "../../modelling/model/model.ts";
@@ -19,13 +19,13 @@ import { growingFields } from "../../search/explore/breadth-first/growing-field.
 import type { Exploration, FinishedSearch } from "../../search/explore/explore.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
 import { uncomparedViewWarnings } from "../../specifications/refine/uncompared-views.ts";
-import { blankRun, type Circumstances, warnOfSmallBounds } from "./blank-run.ts";
+import { blankRunResult, type Circumstances, warnOfSmallBounds } from "./blank-run.ts";
 import { buildTraces } from "./build-traces.ts";
 import { checkLiveness } from "./check-liveness.ts";
 import { coverageOf } from "./coverage.ts";
 import { idTruthinessWarnings } from "./ids-as-truth.ts";
-import type { JudgedProperties } from "./judge-properties.ts";
-import { reductionReportFields, testedAssumptions } from "./reductions.ts";
+import type { PropertyResultsWithFailure } from "./judge-properties.ts";
+import { reductionReportFields, unprovedAssumptionTexts } from "./reductions.ts";
 import type { PropertyResult, Run, Verdict } from "./run.ts";
 import { findVacuity } from "./vacuity.ts";
 
@@ -52,7 +52,10 @@ export function* judgeInterruptibly(
 /** Puts the result of a run together from the results of its properties. */
 export function assembleRun(
   { instance, exploration }: FinishedSearch,
-  { liveness, traces }: { readonly liveness: JudgedProperties; readonly traces: JudgedProperties },
+  {
+    liveness,
+    traces,
+  }: { readonly liveness: PropertyResultsWithFailure; readonly traces: PropertyResultsWithFailure },
   circumstances: Circumstances,
 ): Run {
   const { ending, events, states, transitions, bytes, memory } = exploration;
@@ -63,12 +66,12 @@ export function assembleRun(
   const verdict = overallVerdict(results, isComplete && failure === null);
   const account = accountOf(instance, exploration);
   const remarks = [...(account?.remarks ?? []), ...idTruthinessWarnings(instance)];
-  const assumptions = testedAssumptions(instance, exploration, results, remarks);
+  const assumptions = unprovedAssumptionTexts(instance, exploration, results, remarks);
   // Without a bound on times, the objects of a program grow for long even in a search that ends.
   const mayNameGrowth = verdict === "inconclusive" && instance.model.unbounded === undefined;
   const growing = mayNameGrowth ? growingFields(instance, memory) : [];
   const isCut = !isComplete && ending !== "violation" && ending !== "fault";
-  const blank = blankRun(instance, circumstances);
+  const blank = blankRunResult(instance, circumstances);
   const isUncompared = verdict === "holds" && !exploration.hasCompared;
   const warnings = [
     ...(blank.warnings ?? []),
@@ -79,7 +82,7 @@ export function assembleRun(
     ...blank,
     ...(warnings.length > 0 && { warnings }),
     ...reductionReportFields(instance, exploration),
-    ...(failure === null && assumptionFields(assumptions)),
+    ...(failure === null && runAssumptionFields(assumptions)),
     ...(verdict === "holds" && otherFaultsOf(instance)),
     verdict,
     limit: isCut ? ending : verdict === "holds" ? null : (liveness.limit ?? traces.limit),
@@ -110,7 +113,7 @@ export function assembleRun(
 function inDeclaredOrder(
   instance: Instance,
   { properties }: Circumstances,
-  stages: readonly JudgedProperties[],
+  stages: readonly PropertyResultsWithFailure[],
 ): PropertyResult[] {
   if (stages.some(({ hasDisagreed }) => hasDisagreed)) return [];
   const names = propertiesNamed(instance, properties).flatMap(([name, one]) => [
@@ -126,7 +129,7 @@ function accountOf(instance: Instance, { ending, told, order }: Exploration): Mo
   if (ending !== "complete" || order !== undefined) return undefined;
   const system = systemOf(instance);
   const own = told[""] === 0 ? instance.account?.(told) : undefined;
-  const foreign = system ? foreignRunRemarksIn(system) : [];
+  const foreign = system ? foreignCodeRemarksIn(system) : [];
   const all = (part: "vacuous" | "remarks"): string[] => [
     ...new Set([own, ...foreign].flatMap((one) => one?.[part] ?? [])),
   ];

@@ -1,12 +1,12 @@
 /** Names the reductions of a search, what they have merged, and what they have assumed. */
 
 import { assumptionText } from "../../base/explanations/assumptions.ts";
-import { ASSUMPTION_PREFIX, foreignAssumptionsIn } from "../../modelling/model/foreign-code.ts";
+import { ASSUMPTION_PREFIX, foreignCodeAssumptionsIn } from "../../modelling/model/foreign-code.ts";
 import { isAdoProgram } from "../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../modelling/model/instance.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { internedTypesIn, typesIn } from "../../modelling/schema/parts.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { MutableSetType } from "../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../modelling/schema/types/subset.ts";
 import { stateBitLayoutOf } from "../../search/explore/dead/state-map.ts";
 import type { Exploration } from "../../search/explore/explore.ts";
@@ -49,7 +49,7 @@ export function reductionReportFields(
  * What a verdict rests on that was tested and not proved, in words that a user can check against the model: the assumptions
  * of the reductions and of compiled code, and those among the model's `remarks`. A violation is replayed, so it rests on none.
  */
-export function testedAssumptions(
+export function unprovedAssumptionTexts(
   instance: Instance,
   { ending, groups, dead, order }: Exploration,
   results: readonly PropertyResult[],
@@ -62,7 +62,7 @@ export function testedAssumptions(
   );
   const limited = (dead?.rules ?? []).flatMap(({ part }) => {
     const { type, pattern } = instanceStateLeaves(instance)[part.leaf]!;
-    if (!(type instanceof SetPlace) || type.sparse === undefined) return [];
+    if (!(type instanceof MutableSetType) || type.sparse === undefined) return [];
     return assumptionText("dead-capacity", {
       field: pattern,
       items: part.kind === "messages" ? "messages" : "elements",
@@ -79,7 +79,7 @@ export function testedAssumptions(
     ...(isAdoProgram(instance) ? [] : declared),
     ...(order && instance.account ? [assumptionText("not-vacuous")] : []),
     ...new Set(limited),
-    ...foreignAssumptionsIn(instance.root, {
+    ...foreignCodeAssumptionsIn(instance.root, {
       properties,
       isPermuted: groups.length > 0,
       budgets: instance.budgets,
@@ -92,7 +92,8 @@ export function testedAssumptions(
 
 /** Such values are listed in the order in which the search has met them, which depends on its workers and on what ran before it. */
 function ofInternedOrder(instance: Instance): Set<string> {
-  const isSet = (type: AnySchemaType): boolean => type instanceof SetPlace || type instanceof SubsetType;
+  const isSet = (type: AnySchemaType): boolean =>
+    type instanceof MutableSetType || type instanceof SubsetType;
   const sets = instanceStateLeaves(instance).filter(({ type }) =>
     typesIn(type).some((part) => isSet(part) && internedTypesIn(part).length > 0),
   );

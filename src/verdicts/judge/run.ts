@@ -31,7 +31,7 @@ export type Verdict = "holds" | "violated" | "inconclusive";
 export type SearchLimitKind = "states" | "depth" | "time" | "memory" | "interrupted" | "runs";
 
 /** Describes why an incomplete run ended. */
-export function earlyEndText(limit: SearchLimitKind | null): string {
+export function searchStopReasonText(limit: SearchLimitKind | null): string {
   switch (limit) {
     case "interrupted":
       return "interrupted";

@@ -8,7 +8,7 @@ import { replayStates } from "../../search/explore/paths/find-paths.ts";
 import { Interrupted, type Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { describePathInterruptibly } from "../trace/describe-path.ts";
 import { makeCallStepsContiguous } from "../trace/gather-calls.ts";
-import { depthCovered, searchViolations, type TriageProgress } from "../triage/search-violations.ts";
+import { depthCovered, searchViolations, type ViolationSearchProgress } from "../triage/search-violations.ts";
 import {
   NO_TRAP,
   normalizeExceptionText,
@@ -16,8 +16,8 @@ import {
   type ViolationSignature,
   violationId,
 } from "../triage/signature.ts";
-import { prefixesOf, trailOfPlainStates } from "../triage/trail.ts";
-import { type DistinctViolation, Triage } from "../triage/triage.ts";
+import { trailOfPlainStates, trailPrefixesOf } from "../triage/trail.ts";
+import { type DistinctViolation, DistinctViolationCollector } from "../triage/triage.ts";
 import { confirmViolation, violationReasonAtStep } from "./judge-properties.ts";
 import type { PropertyResult, Run, SearchLimitKind } from "./run.ts";
 import { isToleratedViolation, type ToleratedViolations, type Violation } from "./violations.ts";
@@ -25,7 +25,7 @@ import { isToleratedViolation, type ToleratedViolations, type Violation } from "
 export interface RunTriageOptions {
   readonly known: ToleratedViolations;
   readonly maxBytes: number;
-  readonly progress?: TriageProgress;
+  readonly progress?: ViolationSearchProgress;
 }
 
 /**
@@ -39,7 +39,7 @@ export function* triageRunViolations(
 ): Interruptible<Run> {
   const { violations, groups, dead } = exploration;
   const properties = violations.map(({ property }) => property);
-  const triage = new Triage(instance, properties, known.signatures, known.expected);
+  const triage = new DistinctViolationCollector(instance, properties, known.signatures, known.expected);
   const options = { groups, dead, maxDepth: depthCovered(exploration), maxBytes };
   let limit: SearchLimitKind | null = null;
   try {
@@ -65,7 +65,7 @@ export function* addViolationSignature(
   const { first, steps } = result.trace;
   const states = [first, ...steps].map(({ state }) => state);
   const actions = steps.map(({ action }) => action);
-  const triage = new Triage(instance, properties, known.signatures);
+  const triage = new DistinctViolationCollector(instance, properties, known.signatures);
   const { signature } = (yield* triage.addRun(trailOfPlainStates(instance, states, actions), result.name))!;
   return withViolations(run, [violationOf(signature, result, run, known)], known);
 }
@@ -77,7 +77,7 @@ function* describe(
   known: ToleratedViolations,
 ): Interruptible<Violation> {
   const property = propertiesNamed(instance, [signature.property])[0]![1] as SafetyProperty<unknown>;
-  const prefixes = prefixesOf(trail);
+  const prefixes = trailPrefixesOf(trail);
   const states = prefixes.map(({ state }) => instance.root.load(state, instance.address));
   const arrival = { before: states.at(-2), after: states.at(-1)! };
   const { kind } = property;

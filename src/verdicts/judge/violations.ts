@@ -42,14 +42,15 @@ export interface ToleratedViolations {
   readonly expected?: readonly string[];
 }
 
-export const signatureHasName = (signature: ViolationSignature, name: string): boolean =>
+export const violationMatchesName = (signature: ViolationSignature, name: string): boolean =>
   name === signature.property || name === violationId(signature);
 
 export const isToleratedViolation = (
   signature: ViolationSignature,
   { signatures, expected = [] }: ToleratedViolations,
 ): boolean =>
-  matchesAnySignature(signature, signatures) || expected.some((name) => signatureHasName(signature, name));
+  matchesAnySignature(signature, signatures) ||
+  expected.some((name) => violationMatchesName(signature, name));
 
 /** Whether there is any violation that a search must go past. */
 export const hasKnownViolations = (known: ToleratedViolations | undefined): boolean =>

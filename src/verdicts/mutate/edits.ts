@@ -15,7 +15,7 @@ const OTHER_COMPARISONS = new Map([
 ]);
 
 /** An empty block stands wherever a statement may. */
-export const dropStatement = ({ start, end }: TextRange): MutationEdit => ({
+export const dropStatementEdit = ({ start, end }: TextRange): MutationEdit => ({
   kind: "statement dropped",
   start,
   end,
@@ -37,7 +37,7 @@ interface Branching {
 }
 
 /** Lets the code that a condition guards run always. */
-export function dropGuard({ condition, leaves, hasElse }: Branching): MutationEdit[] {
+export function dropGuardEdits({ condition, leaves, hasElse }: Branching): MutationEdit[] {
   return (hasElse ? [true, false] : [!leaves]).map((value) => forceConditionTo(condition, value));
 }
 

@@ -50,7 +50,7 @@ export interface SourcePlace {
 }
 
 /** A mutation as a reader sees it. */
-export interface ShownMutation extends SourcePlace {
+export interface MutationDescription extends SourcePlace {
   readonly kind: MutationKind;
   /** The lines that it touches, joined into one. */
   readonly before: string;
@@ -58,7 +58,7 @@ export interface ShownMutation extends SourcePlace {
   readonly after: string;
 }
 
-export function showMutation({ kind, source, start, end, replacement }: Mutation): ShownMutation {
+export function describeMutation({ kind, source, start, end, replacement }: Mutation): MutationDescription {
   const place = sourcePlaceAtOffset(source, start);
   const head = source.text.slice(start - place.column + 1, start);
   const [tail] = source.text.slice(end).match(/[^\r\n]*/)!;

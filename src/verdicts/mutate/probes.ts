@@ -7,7 +7,7 @@ import type { ParsedScript } from "./mutation.ts";
 /** The global function that probes call. Whoever loads the scripts defines it. */
 export const COVERAGE_PROBE_GLOBAL = "$muchadoProbe";
 
-export interface ProbedScripts {
+export interface ScriptsWithCoverageProbes {
   /** The text of each file with its probes. */
   readonly texts: ReadonlyMap<string, string>;
   /** The functions of all files, by the numbers that their probes report. */
@@ -16,7 +16,7 @@ export interface ProbedScripts {
 
 type Insertion = readonly [offset: number, text: string];
 
-export function addProbes(scripts: readonly ParsedScript[]): ProbedScripts {
+export function addCoverageProbes(scripts: readonly ParsedScript[]): ScriptsWithCoverageProbes {
   const functions: AnyNode[] = [];
   const texts = new Map<string, string>();
   for (const { source, tree } of scripts) {

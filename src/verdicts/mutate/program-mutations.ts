@@ -12,8 +12,8 @@ import type {
 } from "../../systems/language/syntax/ast.ts";
 import { expressionsIn, statementsIn } from "../../systems/language/syntax/visit.ts";
 import {
-  dropGuard,
-  dropStatement,
+  dropGuardEdits,
+  dropStatementEdit,
   forceConditionTo,
   offByOneLiteralEdits,
   offByOneThresholdEdits,
@@ -61,7 +61,7 @@ export function programFiles({
 }
 
 /** The mutant, with the specifications of the original. One ADO may be both an object of the system and its specification. */
-export function restoreSpecifications(original: Program, mutant: Program): Program {
+export function withUnmutatedSpecifications(original: Program, mutant: Program): Program {
   // No name in a program can have a space.
   const renamed = <N extends { readonly text: string }>(name: N): N => ({
     ...name,
@@ -132,10 +132,10 @@ function editsOfStatement(text: string, statement: Statement): MutationEdit[] {
     case "while":
     case "for-range":
     case "for-each":
-      return [dropStatement(statement.span)];
+      return [dropStatementEdit(statement.span)];
     case "if":
       return statement.branches.flatMap(({ condition, body }, i, { length }) => {
-        const edits = dropGuard({
+        const edits = dropGuardEdits({
           condition: stretchOf(text, condition),
           leaves: ["return", "abort", "break", "continue"].includes(body.at(-1)?.kind ?? ""),
           hasElse: statement.otherwise !== undefined || i < length - 1,

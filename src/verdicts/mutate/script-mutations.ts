@@ -3,8 +3,8 @@
 import type { AnyNode, IfStatement } from "acorn";
 import { allSyntaxNodesIn, childrenOf, isFunction } from "../../base/javascript/syntax-tree.ts";
 import {
-  dropGuard,
-  dropStatement,
+  dropGuardEdits,
+  dropStatementEdit,
   forceConditionTo,
   offByOneLiteralEdits,
   offByOneOperandEdit,
@@ -22,16 +22,16 @@ import {
 } from "./mutation.ts";
 import {
   clientSyntaxNodes,
+  type ExecutedActionFunctions,
   memberKey,
   propertySyntaxNodes,
-  type StepFunctions,
   systemSyntaxNodes,
 } from "./system-code.ts";
 
 /** The mutations of the files of a model.  @param without functions to leave out */
 export function scriptMutations(
   scripts: readonly ParsedScript[],
-  steps: StepFunctions,
+  steps: ExecutedActionFunctions,
   without: Iterable<AnyNode> = [],
 ): Mutation[] {
   const system = systemSyntaxNodes(treesOf(scripts), steps);
@@ -74,7 +74,7 @@ export function unexecutedFunctions(tree: AnyNode, run: ReadonlySet<AnyNode>): A
  */
 export function unmutatedFunctions(
   scripts: readonly ParsedScript[],
-  steps: StepFunctions,
+  steps: ExecutedActionFunctions,
   built: ReadonlySet<AnyNode>,
 ): SourcePlace[] {
   const system = systemSyntaxNodes(treesOf(scripts), steps);
@@ -106,10 +106,10 @@ const isAssertion = (node: AnyNode): boolean =>
 function editsOf(text: string, node: AnyNode): MutationEdit[] {
   switch (node.type) {
     case "ExpressionStatement":
-      return [dropStatement(node)];
+      return [dropStatementEdit(node)];
     case "IfStatement": {
       const leaves = /^(Return|Break|Continue|Throw)Statement$/.test(endOf(node)?.type ?? "");
-      const edits = dropGuard({ condition: node.test, leaves, hasElse: Boolean(node.alternate) });
+      const edits = dropGuardEdits({ condition: node.test, leaves, hasElse: Boolean(node.alternate) });
       // Each part of a compound guard is dropped by itself.
       const operator = node.test.type === "LogicalExpression" ? node.test.operator : undefined;
       return edits.filter(({ replacement }) => operator !== (replacement === "true" ? "&&" : "||"));

@@ -37,7 +37,7 @@ const OTHER_PARTS = ["properties", "extraProperties", "invariant", "hints", "dea
 const OBSERVING_PARTS = ["observe", "after", "objects", "cost", "account", "shortfalls"];
 
 /** What is known of a model's actions and faults. */
-export interface StepFunctions {
+export interface ExecutedActionFunctions {
   readonly names: readonly string[];
   /** The functions that they were seen to run. */
   readonly functions: ReadonlySet<AnyNode>;
@@ -46,7 +46,7 @@ export interface StepFunctions {
 /** The syntax nodes of the system in these modules. */
 export function systemSyntaxNodes(
   modules: readonly AnyNode[],
-  { names, functions }: StepFunctions,
+  { names, functions }: ExecutedActionFunctions,
 ): Set<AnyNode> {
   const candidates: AnyNode[] = [];
   const ownFunctions = new Set(modules.flatMap(functionsIn));

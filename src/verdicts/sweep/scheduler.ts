@@ -8,7 +8,7 @@ import { Random } from "../../base/random.ts";
 import type { SweepSpace } from "./axes.ts";
 import { SweepFrontier } from "./frontier.ts";
 import { SwarmScheduler } from "./swarm.ts";
-import type { NeededActions, SweepSearchTask, SweepTaskReport } from "./turn.ts";
+import type { ActionsNeededByViolation, SweepSearchTask, SweepTaskReport } from "./turn.ts";
 
 const SOURCES = ["frontier", "novelty", "random"] as const;
 type Source = (typeof SOURCES)[number];
@@ -56,7 +56,7 @@ export class SweepScheduler {
    * @param known the costly violations that the sweep goes past
    * @returns `undefined` if no choice is left. A turn that is under way may still bring some.
    */
-  next(known: readonly NeededActions[] = []): SweepSearchTask | undefined {
+  next(known: readonly ActionsNeededByViolation[] = []): SweepSearchTask | undefined {
     if (!this.#sources.frontier.hasCandidates) return undefined;
     const dueAt = (source: Source): number => (START_WORK + this.#spent[source]) / this.#shares[source];
     const source = SOURCES.reduce((one, other) => (dueAt(other) < dueAt(one) ? other : one));

@@ -17,9 +17,9 @@ import {
   type SweepSpace,
 } from "./axes.ts";
 import { coveringArray } from "./covering-array.ts";
-import type { NeededActions, SweepSearchTask, SweepTaskReport } from "./turn.ts";
+import type { ActionsNeededByViolation, SweepSearchTask, SweepTaskReport } from "./turn.ts";
 
-export type SwarmMethod = "novelty" | "random";
+export type SwarmSearchMethod = "novelty" | "random";
 
 /** What a turn has besides its cluster and options. */
 interface Load {
@@ -48,7 +48,7 @@ interface Style {
 
 const SPARSE: Load = { part: 0.2, minWork: 0.05, input: [0, 0.4], fault: 0.7, prepared: 0, property: 0.25 };
 
-const STYLES: { readonly [method in SwarmMethod]: Style } = {
+const STYLES: { readonly [method in SwarmSearchMethod]: Style } = {
   novelty: {
     sizes: [
       { step: -2, part: 0.07 },
@@ -107,13 +107,13 @@ interface Series extends Setting {
 /** The series that would be least ahead of its part gets the next turn. So those with small parts begin late. */
 export class SwarmScheduler {
   readonly #space: SweepSpace;
-  readonly #method: SwarmMethod;
+  readonly #method: SwarmSearchMethod;
   readonly #style: Style;
   readonly #random: Random;
   readonly #all: Series[];
   readonly #seriesOf = new WeakMap<SweepSearchTask, Series>();
 
-  constructor(space: SweepSpace, method: SwarmMethod, random: Random) {
+  constructor(space: SweepSpace, method: SwarmSearchMethod, random: Random) {
     this.#space = space;
     this.#method = method;
     this.#style = STYLES[method];
@@ -122,7 +122,7 @@ export class SwarmScheduler {
   }
 
   /** @param known the costly violations that the sweep goes past */
-  next(known: readonly NeededActions[] = []): SweepSearchTask {
+  next(known: readonly ActionsNeededByViolation[] = []): SweepSearchTask {
     const style = this.#style;
     const random = this.#random;
     const workOf = ({ load, spent }: Series): number =>
@@ -221,7 +221,7 @@ function choiceOf(
 function avoiding(
   axes: readonly SweepAxis[],
   choice: SweepPoint,
-  known: readonly NeededActions[],
+  known: readonly ActionsNeededByViolation[],
   random: Random,
 ): SweepPoint {
   const optional = [...axes.keys()].filter((i) => axes[i]!.isFault || axisHasSwarmFeature(axes[i]!));

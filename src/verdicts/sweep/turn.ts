@@ -16,7 +16,7 @@ export interface SweepSearchTask {
 }
 
 /** The names of the actions and faults that a violation cannot do without. */
-export type NeededActions = readonly string[];
+export type ActionsNeededByViolation = readonly string[];
 
 /** How a turn has ended without a violation. */
 export interface SweepTaskReport {

@@ -4,9 +4,9 @@ import type { ParameterValues } from "../../modelling/model/choice.ts";
 import type { Transition } from "../../modelling/model/instance.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
-import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
+import { MutableScalarArrayType } from "../../modelling/schema/types/array.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../modelling/schema/types/rows.ts";
 import { NodeType } from "../../modelling/schema/types/values.ts";
 import { isChannelArrayType } from "./networks.ts";
 
@@ -70,7 +70,7 @@ function partsByNode(
   path: readonly string[],
   read: (state: unknown) => unknown,
 ): PartOfNode[] {
-  if (type instanceof RecordPlace) {
+  if (type instanceof MutableRecordType) {
     return type.fields.flatMap(([name, field]) => {
       const readField = (state: unknown): unknown => (read(state) as { [field: string]: unknown })[name];
       return type.isByNode
@@ -78,7 +78,10 @@ function partsByNode(
         : partsByNode(field, [...path, name], readField);
     });
   }
-  if (!(type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) || isChannelArrayType(type))
+  if (
+    !(type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType) ||
+    isChannelArrayType(type)
+  )
     return [];
   const { index } = type;
   if (!(index instanceof NodeType)) return [];

@@ -19,7 +19,7 @@ export type SummarizedStep = Pick<TraceStep, "action" | "label" | "source"> & {
 };
 
 /** Whether `next` goes on with the call on an object that `step` has begun: it pulls after a `call`, then invokes, and then pushes. */
-export function continuesObjectCall(step: StepSummary, next: StepSummary): boolean {
+export function isContinuationOfAdoCall(step: StepSummary, next: StepSummary): boolean {
   if (step.actor !== next.actor || next.call !== undefined || next.operation === undefined) return false;
   if (step.operation === undefined) return step.call !== undefined;
   const { kind, object, answer } = step.operation;
@@ -28,7 +28,7 @@ export function continuesObjectCall(step: StepSummary, next: StepSummary): boole
   return kind === "invoke" && next.operation.kind === "push";
 }
 
-export interface RowOptions {
+export interface TraceRowOptions {
   /** The first and the last step to show. */
   readonly from?: number;
   readonly to?: number;
@@ -38,7 +38,7 @@ export interface RowOptions {
 
 export function groupStepsIntoRows(
   steps: readonly SummarizedStep[],
-  { from = 1, to = steps.length, endsRow }: RowOptions,
+  { from = 1, to = steps.length, endsRow }: TraceRowOptions,
 ): GroupedTraceRow[] {
   const rows: GroupedTraceRow[] = [];
   const sent = new RequestsOnTheirWay(steps);
@@ -58,7 +58,7 @@ export function groupStepsIntoRows(
 
 /** Over a protocol, an operation may begin in one step and end in another. Those stay apart. */
 const isJoined = (step: SummarizedStep, next: SummarizedStep): boolean =>
-  continuesObjectCall(step.summary, next.summary) &&
+  isContinuationOfAdoCall(step.summary, next.summary) &&
   (step.summary.operation !== undefined || step.action === "call");
 
 function wordsOf(steps: readonly SummarizedStep[]): Omit<GroupedTraceRow, "first" | "last"> {

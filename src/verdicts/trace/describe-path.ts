@@ -5,26 +5,26 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import { initialStates, isSameState, plainDraftOf } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
 import { stateDiffLines } from "../../modelling/schema/diff.ts";
-import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
-import { rebindParts } from "../../modelling/schema/same-parts.ts";
-import type { Path } from "../../search/explore/paths/find-paths.ts";
+import { formatPrintedField, printedFields } from "../../modelling/schema/fields.ts";
+import { rebindStatePartsToDraft } from "../../modelling/schema/same-parts.ts";
+import type { PlainDataPath } from "../../search/explore/paths/find-paths.ts";
 import { type Interruptible, runToCompletion } from "../../search/explore/paths/interruptible.ts";
 import { replaceOwnerNamePrefix } from "../../specifications/refine/node-names.ts";
 import { observedNodeTypeOf } from "../../specifications/refine/observer-parts.ts";
 import { abstractViewLines, adoOwnerNamePrefix, refinementEventsOfStep } from "./abstraction.ts";
 import { observerViolationIn } from "./objections.ts";
-import { markOvertakenMessages, summarizerOf } from "./summarize-steps.ts";
+import { markOvertakenMessages, stepSummarizerOf } from "./summarize-steps.ts";
 import type { Trace, TraceStep } from "./trace.ts";
 
 /** The trace of a path, with the abstract level of `property` where it has one. */
-export function describePath(instance: Instance, path: Path, property?: Property<unknown>): Trace {
+export function describePath(instance: Instance, path: PlainDataPath, property?: Property<unknown>): Trace {
   return runToCompletion(describePathInterruptibly(instance, path, property));
 }
 
 /** The interruptible form of {@link describePath}. */
 export function* describePathInterruptibly(
   instance: Instance,
-  path: Path,
+  path: PlainDataPath,
   property?: Property<unknown>,
 ): Interruptible<Trace> {
   const refines = property?.kind === "refines" ? property : undefined;
@@ -35,7 +35,7 @@ export function* describePathInterruptibly(
       : null;
   let before = path.first;
   const starts = initialStates(instance, MAX_FIRST_STATES);
-  const summarize = summarizerOf(instance, refines);
+  const summarize = stepSummarizerOf(instance, refines);
   const first = {
     state: before,
     view: print(before),
@@ -52,7 +52,7 @@ export function* describePathInterruptibly(
     steps.push({
       action: label.action,
       // A chosen part of the state is a live draft, which would show whatever state a body ran on last.
-      choice: rebindParts(plainDraftOf(instance, { state: before }), label.choice),
+      choice: rebindStatePartsToDraft(plainDraftOf(instance, { state: before }), label.choice),
       label: label.text,
       state: after,
       view: print(after),
@@ -74,7 +74,7 @@ const MAX_FIRST_STATES = 64;
 function chosenFields(instance: Instance, first: object, starts: readonly object[]): string[] {
   const others = [instance.root.initial, ...starts];
   const [own, ...lines] = [first, ...others].map((state) =>
-    printedFields(instance.root, state).map(fieldLine),
+    printedFields(instance.root, state).map(formatPrintedField),
   );
   const chosen = own!.filter((line, i) => lines.some((other) => other[i] !== line));
   // The observer's field follows from the others.

@@ -3,7 +3,7 @@
 import type { BlackBoxNodes } from "../../modelling/model/black-box.ts";
 import { blackBoxOf, generatedSystemHooksOf } from "../../modelling/model/generated-parts.ts";
 import { type Instance, internedTypes, type Transition } from "../../modelling/model/instance.ts";
-import { plainDraftOf, rebindChoice } from "../../modelling/model/plain.ts";
+import { plainDraftOf, rebindChoiceToDraft } from "../../modelling/model/plain.ts";
 import type { AdoCacheTree, Property } from "../../modelling/model/property.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { changedFields, printedFields } from "../../modelling/schema/fields.ts";
@@ -235,7 +235,7 @@ class MessageTracker {
       if (quorums.some(({ within }) => within === set)) note(set, element);
     };
     const draft = readTrackingDraft(this.#instance, { state }, { found: note, counted });
-    transition.body(draft, rebindChoice(draft, transition, choice));
+    transition.body(draft, rebindChoiceToDraft(draft, transition, choice));
     return found;
   }
 }

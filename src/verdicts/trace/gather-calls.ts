@@ -9,11 +9,11 @@ import { ActionError, isSameState, type PlainStep, stepsOfTransition } from "../
 import type { Property } from "../../modelling/model/property.ts";
 import type { StepSummary } from "../../modelling/model/step-summary.ts";
 import { violationReasonAt } from "../../modelling/model/violation.ts";
-import type { Path } from "../../search/explore/paths/find-paths.ts";
+import type { PlainDataPath } from "../../search/explore/paths/find-paths.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { theoremOfInstance } from "../../systems/language/theorem/theorem-of.ts";
-import { continuesObjectCall } from "./call-rows.ts";
-import { summarizerOf } from "./summarize-steps.ts";
+import { isContinuationOfAdoCall } from "./call-rows.ts";
+import { stepSummarizerOf } from "./summarize-steps.ts";
 
 /** A step with the summary that it had in the original path. Its client and its operation stay the same when it moves. */
 type StepWithSummary = PlainStep & { readonly summary: StepSummary };
@@ -29,17 +29,17 @@ const continuesProcedure: Continues = (step, next) => step.actor === next.actor 
 /** The path with the steps of each call together, and then the calls of each procedure, wherever the order does not matter. */
 export function* makeCallStepsContiguous(
   instance: Instance,
-  path: Path,
+  path: PlainDataPath,
   property: Property<unknown>,
-): Interruptible<Path> {
+): Interruptible<PlainDataPath> {
   const theorem = theoremOfInstance(instance)?.compiled;
   if (theorem === undefined || theorem.protocol !== undefined || path.steps.length > MAX_STEPS) return path;
-  const summarize = summarizerOf(instance, undefined)!;
+  const summarize = stepSummarizerOf(instance, undefined)!;
   const stateBefore = (i: number): object => path.steps[i - 1]?.after ?? path.first;
   let steps = path.steps.map(
     (step, i): StepWithSummary => ({ ...step, summary: summarize(stateBefore(i), step).summary }),
   );
-  for (const continues of [continuesObjectCall, continuesProcedure])
+  for (const continues of [isContinuationOfAdoCall, continuesProcedure])
     for (let end = 1; end < steps.length; end++) {
       yield;
       steps = closeGap({ instance, property, first: path.first }, steps, end, continues) ?? steps;

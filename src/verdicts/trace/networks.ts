@@ -3,13 +3,13 @@
 import { joinFieldPath } from "../../modelling/schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
 import { printedElements } from "../../modelling/schema/fields.ts";
-import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
+import { MutableScalarArrayType } from "../../modelling/schema/types/array.ts";
 import { InboxType } from "../../modelling/schema/types/inbox.ts";
-import { ListPlace } from "../../modelling/schema/types/list.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { MutableListType } from "../../modelling/schema/types/list.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../modelling/schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { MutableNestedArrayType } from "../../modelling/schema/types/rows.ts";
+import { MutableSetType } from "../../modelling/schema/types/set.ts";
 import { NodeType, type RangeType } from "../../modelling/schema/types/values.ts";
 
 /** A part of the state that holds messages. */
@@ -29,33 +29,38 @@ export interface Mailbox {
 }
 
 /** All mailboxes of a state, in the order of its fields. */
-export function mailboxesOf(root: RecordPlace<object, unknown>): Mailbox[] {
+export function mailboxesOf(root: MutableRecordType<object, unknown>): Mailbox[] {
   return mailboxesInRecord(root, "", (state) => state);
 }
 
 /** Whether a type is an array of channels. */
 export function isChannelArrayType(
   type: AnySchemaType,
-): type is NestedArrayPlace<readonly unknown[], unknown> {
-  return type instanceof NestedArrayPlace && type.row instanceof NestedArrayPlace && isChannel(type.row.row);
+): type is MutableNestedArrayType<readonly unknown[], unknown> {
+  return (
+    type instanceof MutableNestedArrayType &&
+    type.row instanceof MutableNestedArrayType &&
+    isChannel(type.row.row)
+  );
 }
 
-function isChannel(type: AnySchemaType): type is ListPlace<unknown, unknown> {
-  return type instanceof ListPlace && type.item instanceof VariantType;
+function isChannel(type: AnySchemaType): type is MutableListType<unknown, unknown> {
+  return type instanceof MutableListType && type.item instanceof VariantType;
 }
 
 function mailboxesInRecord(
-  record: RecordPlace<object, unknown>,
+  record: MutableRecordType<object, unknown>,
   path: string,
   read: (state: object) => unknown,
 ): Mailbox[] {
   return record.fields.flatMap(([name, field]) => {
     const readField = (state: object): unknown => (read(state) as { [field: string]: unknown })[name];
-    if (field instanceof RecordPlace) return mailboxesInRecord(field, joinFieldPath(path, name), readField);
+    if (field instanceof MutableRecordType)
+      return mailboxesInRecord(field, joinFieldPath(path, name), readField);
     if (isChannelArrayType(field)) return channelsIn(field, joinFieldPath(path, name), readField);
-    if (field instanceof ScalarArrayPlace && field.item instanceof InboxType)
+    if (field instanceof MutableScalarArrayType && field.item instanceof InboxType)
       return inboxesIn(field, joinFieldPath(path, name), readField);
-    if (!(field instanceof SetPlace && isMessage(field.item))) return [];
+    if (!(field instanceof MutableSetType && isMessage(field.item))) return [];
     const { item } = field;
     const print = (message: unknown): string => item.print(message as object);
     const mailbox: Mailbox = {
@@ -76,12 +81,12 @@ function isMessage(type: AnySchemaType): type is RecordValueType<object> {
 }
 
 function channelsIn(
-  all: NestedArrayPlace<readonly unknown[], unknown>,
+  all: MutableNestedArrayType<readonly unknown[], unknown>,
   path: string,
   read: (state: object) => unknown,
 ): Mailbox[] {
-  const row = all.row as unknown as NestedArrayPlace<readonly unknown[], unknown>;
-  const { item } = row.row as unknown as ListPlace<unknown, unknown>;
+  const row = all.row as unknown as MutableNestedArrayType<readonly unknown[], unknown>;
+  const { item } = row.row as unknown as MutableListType<unknown, unknown>;
   const print = (message: unknown): string => item.print(message);
   return all.index.values().flatMap((from, i) =>
     row.index.values().map((to, j): Mailbox => {
@@ -100,7 +105,7 @@ function channelsIn(
 }
 
 function inboxesIn(
-  all: ScalarArrayPlace<unknown>,
+  all: MutableScalarArrayType<unknown>,
   path: string,
   read: (state: object) => unknown,
 ): Mailbox[] {

@@ -8,12 +8,12 @@ const MAX_STEPS = 1000;
 const MAX_VALUES = 4_000_000;
 
 /** A step with a patch instead of its state. */
-export type PatchedStep<S, P extends keyof S> = Omit<S, P> & {
+export type PatchEncodedStep<S, P extends keyof S> = Omit<S, P> & {
   /** A JSON Patch (RFC 6902) that rebuilds the omitted parts from those of the previous step. */
   readonly patch: readonly Operation[];
 };
 
-export type PatchedTrace<F, S, P extends keyof S> = Trace<F, PatchedStep<S, P>>;
+export type PatchEncodedTrace<F, S, P extends keyof S> = Trace<F, PatchEncodedStep<S, P>>;
 
 /** Whether a trace is too large to store with whole states. */
 export function isLongTrace({ first, steps }: Trace): boolean {
@@ -42,7 +42,7 @@ function sizeOf(value: unknown, sizes: WeakMap<object, number>): number {
 export function encodeStepsAsPatches<S extends object, P extends keyof S & string>(
   { first, steps }: Trace<Pick<S, P>, S>,
   parts: readonly P[],
-): PatchedStep<S, P>[] {
+): PatchEncodedStep<S, P>[] {
   let before = pick<S, P>(first, parts);
   return steps.map((step) => {
     const after = pick<S, P>(step, parts);
@@ -55,7 +55,7 @@ export function encodeStepsAsPatches<S extends object, P extends keyof S & strin
 
 /** Restores `parts` in each step, sharing unchanged values. @throws RangeError if a patch does not fit */
 export function decodeStepsFromPatches<S extends object, P extends keyof S & string>(
-  { first, steps }: PatchedTrace<Pick<S, P>, S, P>,
+  { first, steps }: PatchEncodedTrace<Pick<S, P>, S, P>,
   parts: readonly P[],
 ): S[] {
   let before = pick<S, P>(first, parts);

@@ -4,15 +4,15 @@ import { multisetDifference } from "../../base/without.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { isSameState } from "../../modelling/model/plain.ts";
 import type { Property } from "../../modelling/model/property.ts";
-import { runWithSignalsMuted } from "../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../modelling/schema/drafts/alarm.ts";
 import { type PrintedField, printedFields } from "../../modelling/schema/fields.ts";
 import { typesIn } from "../../modelling/schema/parts.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { MutableSetType } from "../../modelling/schema/types/set.ts";
 import { InternedWideType } from "../../modelling/schema/types/wide.ts";
 import { replaceOwnerNamePrefix } from "../../specifications/refine/node-names.ts";
 import { abstractViewLines } from "./abstraction.ts";
 import { stripViolationReasons } from "./objections.ts";
-import type { DocumentedState } from "./trace.ts";
+import type { StateWithDisplayDetails } from "./trace.ts";
 
 /** The states of the trace as printed, which can be compared with those of another model. */
 export class RecordedStateComparer {
@@ -28,7 +28,7 @@ export class RecordedStateComparer {
   /** How a state differs from the recorded one, or `null`. Call it for each step in order, until one differs. */
   compare(
     step: number,
-    { fields, state, view }: DocumentedState,
+    { fields, state, view }: StateWithDisplayDetails,
     now: object,
   ): { step: number; fields: string[] } | null {
     if (!matchesRecordedState(this.#instance, state, now))
@@ -91,10 +91,10 @@ export function matchesRecordedState(instance: Instance, recorded: object, state
 
 /** A recorded state with its sets in order; the state itself if it does not fit the type. */
 function withSetsSorted(root: Instance["root"], recorded: object): object {
-  if (!typesIn(root).some((type) => type instanceof SetPlace && type.item instanceof InternedWideType))
+  if (!typesIn(root).some((type) => type instanceof MutableSetType && type.item instanceof InternedWideType))
     return recorded;
   try {
-    return runWithSignalsMuted(() => root.from(recorded, ""));
+    return runDiscardingModelReports(() => root.from(recorded, ""));
   } catch {
     return recorded;
   }

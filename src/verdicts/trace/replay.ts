@@ -25,7 +25,7 @@ import {
   unqualifiedEventName,
 } from "../../modelling/model/property.ts";
 import { violationReasonAt } from "../../modelling/model/violation.ts";
-import { fieldLine, printedFields } from "../../modelling/schema/fields.ts";
+import { formatPrintedField, printedFields } from "../../modelling/schema/fields.ts";
 import { lassoViolationText } from "../../search/liveness/describe-run.ts";
 import { FairnessConstraints } from "../../search/liveness/fairness.ts";
 import { checkLasso } from "../../search/liveness/lasso.ts";
@@ -38,7 +38,7 @@ import type { TraceDocument } from "./trace-document.ts";
 import { readTrackingDraft } from "./watched-draft.ts";
 
 /** The bounds at which to replay a trace. If `model` cannot be rebuilt at the trace's bounds, those that it fixes are left out. */
-export function replayBounds(
+export function boundsForReplay(
   model: Model,
   { bounds }: Pick<TraceDocument, "bounds">,
 ): TraceDocument["bounds"] {
@@ -55,7 +55,7 @@ export function replayBounds(
 }
 
 /** The fault budgets of a trace, without zero budgets for faults that the instance does not have. */
-export function replayFaults(
+export function faultBudgetsForReplay(
   { budgets }: Instance,
   { faults }: Pick<TraceDocument, "faults">,
 ): TraceDocument["faults"] {
@@ -259,7 +259,7 @@ function takeRecordedStep(
   if (taken !== undefined) return taken;
   const [refused] = named;
   if (refused !== undefined)
-    return { kind: "guard", label: step.label, read: readsOfStep(instance, state, transition, refused) };
+    return { kind: "guard", label: step.label, read: fieldsReadByStep(instance, state, transition, refused) };
   return parameterMismatch(transition, step) ?? missingChoice(instance, state, transition, step);
 }
 
@@ -291,7 +291,7 @@ function parametersIn(label: string): string[] {
 }
 
 /** The fields that a body reads before it returns. */
-export function readsOfStep(
+export function fieldsReadByStep(
   instance: Instance,
   state: object,
   { body }: Transition,
@@ -339,5 +339,5 @@ function actorFields(instance: Instance, state: object, label: string, parameter
   if (actor === undefined) return [];
   return printedFields(instance.root, state)
     .filter(({ path }) => path.split(/[.[\]]+/).includes(actor))
-    .map(fieldLine);
+    .map(formatPrintedField);
 }

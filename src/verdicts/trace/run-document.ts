@@ -1,7 +1,7 @@
 /** Builds trace documents for runs that explain a log or drive a test. */
 
 import type { Instance } from "../../modelling/model/instance.ts";
-import type { Path } from "../../search/explore/paths/find-paths.ts";
+import type { PlainDataPath } from "../../search/explore/paths/find-paths.ts";
 import { describePath } from "./describe-path.ts";
 import { documentTrace, type Origin, TRIVIAL_PROPERTY } from "./document-trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
@@ -12,7 +12,7 @@ import type { TraceDocument } from "./trace-document.ts";
  */
 export function traceDocumentOfRun(
   instance: Instance,
-  run: Path & { readonly forgotten?: number; readonly isFirstLogged?: boolean },
+  run: PlainDataPath & { readonly forgotten?: number; readonly isFirstLogged?: boolean },
   origin: Origin,
   violation?: { readonly property: string; readonly why: string; readonly explanation?: readonly string[] },
 ): TraceDocument {

@@ -7,12 +7,12 @@ import type { TraceDocument } from "./trace-document.ts";
 export interface SpaceTime {
   readonly width: number;
   readonly height: number;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly SpaceTimeLane[];
   readonly rows: readonly SpaceTimeRow[];
   readonly arrows: readonly Arrow[];
 }
 
-export interface Lane {
+export interface SpaceTimeLane {
   /** The node; `null` for the lane of everything that belongs to no node. */
   readonly node: string | null;
   readonly x: number;

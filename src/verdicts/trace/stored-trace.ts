@@ -5,7 +5,7 @@ import {
   decodeStepsFromPatches,
   encodeStepsAsPatches,
   isLongTrace,
-  type PatchedTrace,
+  type PatchEncodedTrace,
 } from "./patched-trace.ts";
 import type { DocumentedStep, DocumentedTrace } from "./trace.ts";
 import type { TraceDocument } from "./trace-document.ts";
@@ -18,7 +18,7 @@ export const LONG_TRACE_VERSION = 2;
 /** A trace of more than 1,000 steps or 4,000,000 values. Each step patches an object with `state`, `view`, `tree`, `objects` and all `fields`. */
 export interface PatchedTraceDocument extends Omit<TraceDocument, "version" | "trace"> {
   readonly version: typeof LONG_TRACE_VERSION;
-  readonly trace: PatchedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;
+  readonly trace: PatchEncodedTrace<DocumentedTrace["first"], DocumentedStep, (typeof PARTS)[number]>;
 }
 
 export type StoredTrace = TraceDocument | PatchedTraceDocument;

@@ -9,22 +9,22 @@ import type { StepSummarizer } from "../../modelling/model/step-summary.ts";
 import { stateDiffLines } from "../../modelling/schema/diff.ts";
 import { joinFieldPath } from "../../modelling/schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
-import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
+import { MutableScalarArrayType } from "../../modelling/schema/types/array.ts";
 import { elementPath } from "../../modelling/schema/types/array-elements.ts";
-import { ListPlace } from "../../modelling/schema/types/list.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
+import { MutableListType } from "../../modelling/schema/types/list.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../modelling/schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
+import { MutableNestedArrayType } from "../../modelling/schema/types/rows.ts";
 import { SequenceType } from "../../modelling/schema/types/values.ts";
 import {
   type AdoEvent,
   type AdoR,
   adoEventsBetween,
+  adoMethodText,
+  adoPositionText,
   branch,
   type Position,
-  showMethod,
-  showPosition,
 } from "../../specifications/ado/ado-r.ts";
 import { type AdoView, isAdoView } from "../../specifications/refine/ado-view.ts";
 import { replaceNodeNamePrefix } from "../../specifications/refine/node-names.ts";
@@ -40,7 +40,7 @@ import type { TraceStep } from "./trace.ts";
 type Refinement = Refines<unknown, unknown>;
 
 /** The function that summarizes each step. A plain model without a view or an observer has none: only its changed fields tell what a step does. */
-export function summarizerOf(
+export function stepSummarizerOf(
   instance: Instance,
   refines: Refinement | undefined,
 ): StepSummarizer | undefined {
@@ -98,19 +98,19 @@ function resetsIn(root: AnySchemaType, before: object, after: object): string[] 
 /** `log: [1, 1] → [1]` for each list that does not keep all its items, other than a channel. */
 function cutLists(type: AnySchemaType, before: unknown, after: unknown, path: string): string[] {
   if (before === after || isChannelArrayType(type)) return [];
-  if (type instanceof RecordPlace || type instanceof RecordValueType) {
+  if (type instanceof MutableRecordType || type instanceof RecordValueType) {
     const [was, is] = [before, after] as [object, object];
     return type.fields.flatMap(([name, field]) =>
       cutLists(field, Reflect.get(was, name), Reflect.get(is, name), joinFieldPath(path, name)),
     );
   }
   const [was, is] = [before, after] as [unknown[], unknown[]];
-  if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
-    const element: AnySchemaType = type instanceof NestedArrayPlace ? type.row : type.item;
+  if (type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType) {
+    const element: AnySchemaType = type instanceof MutableNestedArrayType ? type.row : type.item;
     return was.flatMap((value, i) => cutLists(element, value, is[i], elementPath(path, type.index, i)));
   }
-  const isList = type instanceof ListPlace || type instanceof SequenceType;
-  if (!isList || isSameData(was, is.slice(0, was.length))) return [];
+  const isList = type instanceof MutableListType || type instanceof SequenceType;
+  if (!isList || isSameJsonValue(was, is.slice(0, was.length))) return [];
   return [`${path}: ${type.print(was)} → ${type.print(is)}`];
 }
 
@@ -123,7 +123,7 @@ function abstractEffects(
   const [was, is] = [before, after].map((state) => abstractViewOf(instance, refines, state));
   const events = (): readonly string[] =>
     refinementEventsOfStep(instance, refines, label.action, { before, after });
-  if (isSameData(was, is)) return events();
+  if (isSameJsonValue(was, is)) return events();
   const words = isAdoView(was) && isAdoView(is) ? adoWords(was, is) : [];
   if (words.length > 0) return words;
   const [old, lines] = [before, after].map((state) => abstractViewLines(instance, refines, state));
@@ -137,7 +137,7 @@ function adoWords(before: AdoView, after: AdoView): string[] {
   if (typeof events === "string") return [events];
   const words = events.map((event) => eventWords(event, after.rounds));
   const answers = after.answers
-    .filter((answer) => !before.answers.some((known) => isSameData(known, answer)))
+    .filter((answer) => !before.answers.some((known) => isSameJsonValue(known, answer)))
     .map(({ at, result }) => {
       const told = result === undefined ? "" : `, with the result ${JSON.stringify(result)}`;
       return `a client is told that ${logAt(after.rounds, at)} is committed${told}`;
@@ -150,7 +150,7 @@ function eventWords(event: AdoEvent, rounds: AdoR): string {
     case "pull":
       return `pull: round ${event.round} starts from ${logAt(rounds, event.parent)}`;
     case "invoke":
-      return `invoke: round ${event.round} appends ${showMethod(event.method)}`;
+      return `invoke: round ${event.round} appends ${adoMethodText(event.method)}`;
     case "push":
       return `push: commits ${logAt(rounds, event)}`;
   }
@@ -159,9 +159,9 @@ function eventWords(event: AdoEvent, rounds: AdoR): string {
 /** Shows the log up to a position. A step that the ADO refuses may name a position that no round has, so this does not throw. */
 function logAt(rounds: AdoR, position: Position): string {
   try {
-    return `[${branch(rounds, position).map(showMethod).join(", ")}]`;
+    return `[${branch(rounds, position).map(adoMethodText).join(", ")}]`;
   } catch (error) {
-    if (error instanceof RangeError) return `the unknown position ${showPosition(position)}`;
+    if (error instanceof RangeError) return `the unknown position ${adoPositionText(position)}`;
     throw error;
   }
 }

@@ -61,10 +61,10 @@ export interface TraceStep extends TraceState {
 }
 
 /** A trace with the details for tables and diagrams. */
-export type DocumentedTrace = Trace<FirstState & DocumentedState, DocumentedStep>;
+export type DocumentedTrace = Trace<FirstState & StateWithDisplayDetails, DocumentedStep>;
 
 /** A state with the details for tables and drawings. */
-export interface DocumentedState extends TraceState {
+export interface StateWithDisplayDetails extends TraceState {
   /** The printed fields: all of them in the first state, only the changed ones in later states. */
   readonly fields: readonly PrintedField[];
   /** The abstract state as a tree, if the property has one. */
@@ -76,7 +76,7 @@ export interface DocumentedState extends TraceState {
 }
 
 /** A step with the details for a space-time diagram. */
-export interface DocumentedStep extends TraceStep, DocumentedState {
+export interface DocumentedStep extends TraceStep, StateWithDisplayDetails {
   readonly isFault: boolean;
   /** The printed names of the nodes that took the step. Diagrams put the action's name on the first. */
   readonly nodes: readonly string[];

@@ -5,7 +5,7 @@ import type { Mailbox } from "./networks.ts";
 import type { Transfer } from "./trace.ts";
 
 /** A step, as far as its messages are concerned. */
-export interface MessageStep {
+export interface StepMailboxView {
   readonly before: object;
   readonly after: object;
   readonly isFault: boolean;
@@ -32,7 +32,7 @@ export class MessageTransferTracker {
   }
 
   /** Call this for each step in order. It lists receipts before sends. */
-  of(passage: MessageStep): Transfer[] {
+  of(passage: StepMailboxView): Transfer[] {
     const transfers = this.#mailboxes.flatMap((entry) =>
       this.#ofMailbox(entry.mailbox, entry.numbers, passage),
     );
@@ -51,7 +51,7 @@ export class MessageTransferTracker {
     });
   }
 
-  #ofMailbox(mailbox: Mailbox, numbers: Numbers, passage: MessageStep): Transfer[] {
+  #ofMailbox(mailbox: Mailbox, numbers: Numbers, passage: StepMailboxView): Transfer[] {
     const { isFault, taken } = passage;
     const node = passage.nodeAt(mailbox);
     const { gone, come } = changes(mailbox, passage);
@@ -107,7 +107,7 @@ class Numbers {
 /** The messages that left and entered a mailbox. A channel changes only at its ends, except in a fault. */
 function changes(
   { kind, read }: Mailbox,
-  { before, after, isFault }: MessageStep,
+  { before, after, isFault }: StepMailboxView,
 ): { gone: readonly string[]; come: readonly string[] } {
   const [was, is] = [read(before), read(after)];
   if (was === is) return { gone: [], come: [] };

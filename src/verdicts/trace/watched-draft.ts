@@ -5,13 +5,13 @@ import type { Instance } from "../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../modelling/model/plain.ts";
 import { joinFieldPath } from "../../modelling/schema/drafts/errors.ts";
 import { type AnySchemaType, Scalar } from "../../modelling/schema/drafts/type.ts";
-import { isSameData } from "../../modelling/schema/plain/same.ts";
-import { ScalarArrayPlace } from "../../modelling/schema/types/array.ts";
+import { isSameJsonValue } from "../../modelling/schema/plain/same.ts";
+import { MutableScalarArrayType } from "../../modelling/schema/types/array.ts";
 import { elementPath } from "../../modelling/schema/types/array-elements.ts";
-import { type ListDraft, ListPlace } from "../../modelling/schema/types/list.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../modelling/schema/types/rows.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { type ListDraft, MutableListType } from "../../modelling/schema/types/list.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../modelling/schema/types/rows.ts";
+import { MutableSetType } from "../../modelling/schema/types/set.ts";
 import type { SetDraft } from "../../modelling/schema/types/set-drafts.ts";
 import type { RangeType } from "../../modelling/schema/types/values.ts";
 
@@ -39,16 +39,16 @@ interface DraftLocation {
 }
 
 function watch(type: AnySchemaType, draft: unknown, place: DraftLocation): unknown {
-  if (type instanceof RecordPlace) return watchRecord(type, draft as object, place);
-  if (type instanceof NestedArrayPlace) return watchRows(type, draft as readonly unknown[], place);
-  if (type instanceof ScalarArrayPlace) return watchCells(type, draft as Cells, place);
-  if (type instanceof SetPlace) return watchSet(type, draft as SetDraft<unknown>, place);
-  if (type instanceof ListPlace) return watchList(type, draft as ListDraft<unknown>, place);
+  if (type instanceof MutableRecordType) return watchRecord(type, draft as object, place);
+  if (type instanceof MutableNestedArrayType) return watchRows(type, draft as readonly unknown[], place);
+  if (type instanceof MutableScalarArrayType) return watchCells(type, draft as Cells, place);
+  if (type instanceof MutableSetType) return watchSet(type, draft as SetDraft<unknown>, place);
+  if (type instanceof MutableListType) return watchList(type, draft as ListDraft<unknown>, place);
   return draft;
 }
 
 function watchRecord(
-  type: RecordPlace<object, unknown>,
+  type: MutableRecordType<object, unknown>,
   draft: object,
   { path, watcher }: DraftLocation,
 ): unknown {
@@ -67,7 +67,7 @@ function watchRecord(
 }
 
 function watchRows(
-  { index, row }: NestedArrayPlace<unknown, unknown>,
+  { index, row }: MutableNestedArrayType<unknown, unknown>,
   draft: readonly unknown[],
   { path, watcher }: DraftLocation,
 ): unknown {
@@ -78,7 +78,7 @@ function watchRows(
 }
 
 function watchCells(
-  { index, item }: ScalarArrayPlace<unknown>,
+  { index, item }: MutableScalarArrayType<unknown>,
   draft: Cells,
   { path, watcher }: DraftLocation,
 ): unknown {
@@ -116,7 +116,7 @@ function watchElements(
 }
 
 function watchSet(
-  type: SetPlace<unknown, SetDraft<unknown>>,
+  type: MutableSetType<unknown, SetDraft<unknown>>,
   draft: SetDraft<unknown>,
   { path, watcher }: DraftLocation,
 ): unknown {
@@ -153,7 +153,7 @@ function watchSet(
       // A message may be asked for without its type.
       const fields = Object.entries(Object(element));
       const isAsked = (other: unknown) =>
-        fields.every(([name, value]) => isSameData(Object(other)[name], value));
+        fields.every(([name, value]) => isSameJsonValue(Object(other)[name], value));
       if (isThere && watcher.counted) counted(draft.find(isAsked));
       reportWholeSet();
       return isThere;
@@ -179,7 +179,7 @@ function watchSet(
 }
 
 function watchList(
-  type: ListPlace<unknown, unknown>,
+  type: MutableListType<unknown, unknown>,
   draft: ListDraft<unknown>,
   { path, watcher }: DraftLocation,
 ): unknown {

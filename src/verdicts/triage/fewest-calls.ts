@@ -11,7 +11,7 @@ import type { Interruptible } from "../../search/explore/paths/interruptible.ts"
 import type { ActionOmissionAttempt } from "./omission.ts";
 import type { ViolationSignature } from "./signature.ts";
 import type { TrailSuccessors } from "./successors.ts";
-import { prefixesOf, type Trail } from "./trail.ts";
+import { type Trail, trailPrefixesOf } from "./trail.ts";
 
 /** How many trails are followed side by side. */
 const WIDTH = 200;
@@ -134,7 +134,7 @@ export class ViolationCallMinimizer {
       return allowed.length > 0;
     };
 
-    const first = prefixesOf(original)[0]!;
+    const first = trailPrefixesOf(original)[0]!;
     let beam: Follower[] = [{ trail: first, key: first.state.join(), steps: 0, faults: 0, skipped: 0 }];
     for (const role of roles) {
       yield;
@@ -157,7 +157,7 @@ export class ViolationCallMinimizer {
 
   /** The trail of a random run has no roles yet. */
   #rolesOf(trail: Trail): StepRole[] {
-    const steps = prefixesOf(trail).slice(1);
+    const steps = trailPrefixesOf(trail).slice(1);
     for (const step of steps)
       step.role ??= this.#successors(step.before!).find(
         ({ action, state }) => action === step.action && state.every((word, i) => word === step.state[i]),

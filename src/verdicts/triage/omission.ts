@@ -2,8 +2,8 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
-import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
-import { prefixesOf, type Trail } from "./trail.ts";
+import { EnabledStepEnumerator } from "../../search/explore/steps/enabled-steps.ts";
+import { type Trail, trailPrefixesOf } from "./trail.ts";
 
 export interface ActionOmissionAttempt {
   isAllowed(action: number): boolean;
@@ -19,11 +19,11 @@ interface Follower {
   readonly missed: number;
 }
 
-export class StepOmitter {
-  readonly #steps: EnabledSteps;
+export class TrailActionOmitter {
+  readonly #steps: EnabledStepEnumerator;
 
   constructor(instance: Instance) {
-    this.#steps = new EnabledSteps(instance);
+    this.#steps = new EnabledStepEnumerator(instance);
   }
 
   /** The last step of a trail, with its choice. */
@@ -40,7 +40,7 @@ export class StepOmitter {
    * allowed or no longer enabled is skipped or replaced, and the trails that have missed the fewest steps go on.
    */
   follow(original: Trail, attempt: ActionOmissionAttempt): Trail | undefined {
-    const prefixes = prefixesOf(original);
+    const prefixes = trailPrefixesOf(original);
     const start = prefixes.findIndex(({ action }, i) => i > 0 && !attempt.isAllowed(action));
     let beam: Follower[] = [{ trail: prefixes[start - 1]!, missed: 0 }];
     for (const step of prefixes.slice(start)) {

@@ -4,7 +4,7 @@ import { getOrCreate } from "../../base/get-or-create.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
 import type { SafetyProperty } from "../../modelling/model/property.ts";
 import { DEFAULT_VIOLATION_MESSAGE, violationReasonAt } from "../../modelling/model/violation.ts";
-import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../../search/explore/steps/enabled-steps.ts";
 import { WorkerActivity } from "../../search/explore/steps/worker-activity.ts";
 import { PropertyMonitor } from "../../search/simulate/property-monitor.ts";
 import { newThreadBuffers } from "../../search/simulate/shared.ts";
@@ -21,7 +21,7 @@ export class TrailPropertyChecker {
   readonly #instance: Instance;
   readonly #activity: WorkerActivity;
   readonly #watches = new Map<string, Watch>();
-  #steps: EnabledSteps | undefined;
+  #steps: EnabledStepEnumerator | undefined;
 
   constructor(instance: Instance) {
     this.#instance = instance;
@@ -60,7 +60,7 @@ export class TrailPropertyChecker {
   }
 
   #isEnd(state: Int32Array): boolean {
-    this.#steps ??= new EnabledSteps(this.#instance);
+    this.#steps ??= new EnabledStepEnumerator(this.#instance);
     const steps = this.#steps;
     steps.before.set(state);
     steps.list();

@@ -14,10 +14,10 @@ import {
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { trailSuccessorsOf } from "./successors.ts";
 import { type Trail, trailFromFirstState } from "./trail.ts";
-import type { DistinctViolation, Triage } from "./triage.ts";
-import { TriageVisitedQueue } from "./visits.ts";
+import type { DistinctViolation, DistinctViolationCollector } from "./triage.ts";
+import { ViolationSearchQueue } from "./visits.ts";
 
-export interface TriageOptions extends Partial<StateReductionOptions> {
+export interface ViolationSearchOptions extends Partial<StateReductionOptions> {
   /** The most steps of a run. */
   readonly maxDepth?: number;
   readonly maxBytes: number;
@@ -26,7 +26,7 @@ export interface TriageOptions extends Partial<StateReductionOptions> {
 }
 
 /** How far the search has come. It is up to date even if the search is interrupted. */
-export interface TriageProgress {
+export interface ViolationSearchProgress {
   states: number;
 }
 
@@ -42,12 +42,12 @@ const STATES_PER_YIELD = 32;
 /** @returns why it has ended: `complete` if it has seen all runs up to `maxDepth` */
 export function* searchViolations(
   instance: Instance,
-  triage: Triage,
-  options: TriageOptions,
-  progress: TriageProgress = { states: 0 },
+  triage: DistinctViolationCollector,
+  options: ViolationSearchOptions,
+  progress: ViolationSearchProgress = { states: 0 },
 ): Interruptible<"complete" | "violation" | "memory"> {
   const { maxDepth = Infinity, maxBytes, isLast } = options;
-  const visits = new TriageVisitedQueue(instance.words, representativesOf(instance, options));
+  const visits = new ViolationSearchQueue(instance.words, representativesOf(instance, options));
   const successorsOf = trailSuccessorsOf(instance);
   let isDone = false;
 

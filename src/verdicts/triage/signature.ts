@@ -37,10 +37,10 @@ export const nameWithHash = (property: string, text: string): string =>
 
 /** The name of a violation in reports, options and configurations. */
 export const violationId = (signature: ViolationSignature): string =>
-  nameWithHash(signature.property, signaturePattern(signature) + (signature.cost ?? ""));
+  nameWithHash(signature.property, violationSignatureKey(signature) + (signature.cost ?? ""));
 
 /** All of a signature but its cost, as a text. */
-export function signaturePattern(signature: ViolationSignature): string {
+export function violationSignatureKey(signature: ViolationSignature): string {
   const { property, exception, nth, reason, at, needs, procedures, methods, late } = signature;
   // Other models keep the ids that they had before programs got these parts.
   const ofProgram = procedures === undefined ? [] : [procedures, methods, late];
@@ -67,14 +67,15 @@ export function namesNeededByViolation({
   return [...procedures, ...methods.map(methodText), ...needs.flatMap(needText)];
 }
 
-export const propertyOfId = (id: string): string => id.replace(/-[\da-f]{8}$/, "");
+export const propertyOfViolationId = (id: string): string => id.replace(/-[\da-f]{8}$/, "");
 
-export const isBareSignature = ({ exception, needs }: ViolationSignature): boolean =>
+export const isPropertyOnlySignature = ({ exception, needs }: ViolationSignature): boolean =>
   exception === undefined && needs === undefined;
 
 /** Whether a violation is another one, or that one with steps to spare. */
 export const matchesSignature = (signature: ViolationSignature, other: ViolationSignature): boolean =>
-  signaturePattern(signature) === signaturePattern(other) && (signature.cost ?? 0) >= (other.cost ?? 0);
+  violationSignatureKey(signature) === violationSignatureKey(other) &&
+  (signature.cost ?? 0) >= (other.cost ?? 0);
 
 /** Whether a violation is one of these. A bare signature says too little to differ from another of its property. */
 export function matchesAnySignature(
@@ -82,7 +83,7 @@ export function matchesAnySignature(
   others: readonly ViolationSignature[],
 ): boolean {
   const ofProperty = others.filter(({ property }) => property === signature.property);
-  return ofProperty.some((other) => isBareSignature(signature) || matchesSignature(signature, other));
+  return ofProperty.some((other) => isPropertyOnlySignature(signature) || matchesSignature(signature, other));
 }
 
 const firstLine = (text: string): string => text.split("\n", 1)[0]!;

@@ -1,8 +1,8 @@
 /** Extends a trail by each step that is enabled at its end. */
 
-import { generatedSystemHooksOf, packedStepsFactoryOf } from "../../modelling/model/generated-parts.ts";
+import { generatedSystemHooksOf, packedSuccessorFactoryOf } from "../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../modelling/model/instance.ts";
-import { EnabledSteps } from "../../search/explore/steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../../search/explore/steps/enabled-steps.ts";
 import { StepDescriptorReader } from "../../systems/language/theorem/step-roles.ts";
 import type { Trail } from "./trail.ts";
 
@@ -15,9 +15,9 @@ export function trailSuccessorsOf(instance: Instance): TrailSuccessors {
     roles === undefined
       ? { state, before, action }
       : { state, before, action, role: roles.roleOf(action, before.state, state, told) };
-  const packed = packedStepsFactoryOf(instance)?.(instance);
+  const packed = packedSuccessorFactoryOf(instance)?.(instance);
   if (packed === undefined) {
-    const steps = new EnabledSteps(instance);
+    const steps = new EnabledStepEnumerator(instance);
     return (before) => {
       const found = steps.of(before.state);
       const told = roles && steps.told();

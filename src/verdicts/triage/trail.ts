@@ -19,7 +19,7 @@ export interface Trail {
 export const trailFromFirstState = (state: Int32Array): Trail => ({ state, before: undefined, action: -1 });
 
 /** The trail up to each of its states, from the first one on. */
-export function prefixesOf(trail: Trail): Trail[] {
+export function trailPrefixesOf(trail: Trail): Trail[] {
   const prefixes: Trail[] = [];
   for (let at: Trail | undefined = trail; at !== undefined; at = at.before) prefixes.push(at);
   return prefixes.reverse();

@@ -1,6 +1,6 @@
 /**
  * `triage` tells the violations of a model apart, so that known ones can pass while any other fails. `search-violations.ts` visits the
- * runs, and hands each violating step to the {@link Triage} of this file, which gives it a signature (`signature.ts`). A signature names
+ * runs, and hands each violating step to the {@link DistinctViolationCollector} of this file, which gives it a signature (`signature.ts`). A signature names
  * the actions that a violation needs: `omission.ts` finds them by following the trail without one action after another. That of a
  * program names procedures and methods, which `fewest-calls.ts` finds.
  *
@@ -16,23 +16,23 @@ import { isCostlyInvariant, isLivenessProperty } from "../../modelling/model/pro
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { theoremOfInstance } from "../../systems/language/theorem/theorem-of.ts";
 import { ViolationCallMinimizer } from "./fewest-calls.ts";
-import { type ActionOmissionAttempt, StepOmitter } from "./omission.ts";
+import { type ActionOmissionAttempt, TrailActionOmitter } from "./omission.ts";
 import { TrailPropertyChecker } from "./referee.ts";
 import {
-  isBareSignature,
   isLegacyActionSignature,
+  isPropertyOnlySignature,
   matchesAnySignature,
   matchesSignature,
   NO_TRAP,
   normalizeExceptionText,
   normalizeViolationReason,
-  propertyOfId,
-  signaturePattern,
+  propertyOfViolationId,
   type ViolationSignature,
   violationId,
+  violationSignatureKey,
 } from "./signature.ts";
 import { trailSuccessorsOf } from "./successors.ts";
-import { prefixesOf, type Trail } from "./trail.ts";
+import { type Trail, trailPrefixesOf } from "./trail.ts";
 
 /** A violation that is unlike all before it, with a run that shows it. */
 export interface DistinctViolation {
@@ -43,12 +43,12 @@ export interface DistinctViolation {
 /** The widths of the attempts to omit actions. Most succeed by skipping steps, which is far cheaper than replacing them. */
 const WIDTHS = [1, 24];
 
-export class Triage {
+export class DistinctViolationCollector {
   readonly #instance: Instance;
   readonly #known: readonly ViolationSignature[];
   readonly #ids: readonly string[];
   readonly #referee: TrailPropertyChecker;
-  readonly #omission: StepOmitter;
+  readonly #omission: TrailActionOmitter;
   /** Set if the model is a program, or has clients of services. */
   readonly #calls: ViolationCallMinimizer | undefined;
   /** The properties that a state or a step can violate, and those of them that are quick to ask. */
@@ -81,9 +81,9 @@ export class Triage {
     this.#instance = instance;
     // A violation is the costliest one that it matches, so that a cheaper one is gone once it is fixed.
     this.#known = known.toSorted((a, b) => (b.cost ?? 0) - (a.cost ?? 0));
-    this.#ids = expected.filter((name) => propertyOfId(name) !== name);
+    this.#ids = expected.filter((name) => propertyOfViolationId(name) !== name);
     this.#referee = new TrailPropertyChecker(instance);
-    this.#omission = new StepOmitter(instance);
+    this.#omission = new TrailActionOmitter(instance);
     const hasCalls = theoremOfInstance(instance) !== undefined || runsClientCode(instance);
     this.#calls = hasCalls ? new ViolationCallMinimizer(trailSuccessorsOf(instance)) : undefined;
     this.#properties = asked.map(([name]) => name);
@@ -102,8 +102,12 @@ export class Triage {
       trail,
       signature: this.#known.find((known) => matchesSignature(signature, known)) ?? signature,
     }));
-    const told = all.flatMap(({ signature }) => (isBareSignature(signature) ? [] : signature.property));
-    return all.filter(({ signature }) => !isBareSignature(signature) || !told.includes(signature.property));
+    const told = all.flatMap(({ signature }) =>
+      isPropertyOnlySignature(signature) ? [] : signature.property,
+    );
+    return all.filter(
+      ({ signature }) => !isPropertyOnlySignature(signature) || !told.includes(signature.property),
+    );
   }
 
   /** Whether anything behind a violation can still be a distinct one. */
@@ -120,7 +124,7 @@ export class Triage {
 
   /** Like {@link add}, for a trail of which nothing is known but that its last step violates the property. */
   *addRun(trail: Trail, property: string): Interruptible<DistinctViolation | undefined> {
-    const earlier = prefixesOf(trail).slice(0, -1);
+    const earlier = trailPrefixesOf(trail).slice(0, -1);
     const isBehind = earlier.some((at) => this.#cheap.some((name) => this.#referee.isViolated(name, at)));
     return yield* this.add(trail, property, isBehind);
   }
@@ -140,13 +144,13 @@ export class Triage {
         (yield* this.#knownByActions(trail, property)) ??
         (yield* this.#reduceCalls(this.#calls, trail, property));
     if (distinct === undefined || this.#isFound(distinct)) return undefined;
-    this.#found.set(signaturePattern(distinct.signature), distinct);
+    this.#found.set(violationSignatureKey(distinct.signature), distinct);
     this.#behind = this.#behind.filter((name) => name !== property || name === NO_TRAP);
     return distinct;
   }
 
   #isFound({ signature }: DistinctViolation): boolean {
-    const found = this.#found.get(signaturePattern(signature));
+    const found = this.#found.get(violationSignatureKey(signature));
     return found !== undefined && (signature.cost ?? 0) >= (found.signature.cost ?? 0);
   }
 
@@ -181,7 +185,7 @@ export class Triage {
       trail,
     });
     if (this.#isFound(signed(trail))) return undefined;
-    const least = yield* calls.reduce(trail, signaturePattern(symptom), (other) =>
+    const least = yield* calls.reduce(trail, violationSignatureKey(symptom), (other) =>
       this.#judge(other, symptom),
     );
     return least && signed(least);
@@ -245,7 +249,7 @@ export class Triage {
   }
 
   #signed(trail: Trail, symptom: ViolationSignature): DistinctViolation {
-    const actions = prefixesOf(trail).map(({ action }) => action);
+    const actions = trailPrefixesOf(trail).map(({ action }) => action);
     const needs = [...new Set(actions.flatMap((action) => this.#kinds[action] ?? []))].sort();
     const cost = actions.filter((action) => this.#isCosted[action]).length;
     const at = this.#kindOfLastStep(trail);

@@ -5,7 +5,7 @@
  */
 
 import { getOrCreate } from "../../base/get-or-create.ts";
-import { Interner } from "../../search/explore/steps/interner.ts";
+import { WordArrayInterner } from "../../search/explore/steps/interner.ts";
 import { growWords } from "../../search/explore/steps/words.ts";
 import type { Trail } from "./trail.ts";
 
@@ -27,11 +27,11 @@ interface StepKind {
   readonly marks: bigint;
 }
 
-export class TriageVisitedQueue {
+export class ViolationSearchQueue {
   size = 0;
   readonly #width: number;
   readonly #keyOf: (state: Int32Array) => Int32Array;
-  readonly #states: Interner;
+  readonly #states: WordArrayInterner;
   #words: Int32Array = new Int32Array(1024);
   /** For each state, its latest visit. */
   #latest: Int32Array = new Int32Array(64);
@@ -49,7 +49,7 @@ export class TriageVisitedQueue {
   constructor(words: number, keyOf: (state: Int32Array) => Int32Array) {
     this.#width = STATE + words;
     this.#keyOf = keyOf;
-    this.#states = new Interner(words);
+    this.#states = new WordArrayInterner(words);
   }
 
   get states(): number {

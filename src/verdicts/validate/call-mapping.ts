@@ -5,7 +5,7 @@
 
 import { didYouMean } from "../../base/suggestion.ts";
 import { thrownText } from "../../modelling/model/thrown.ts";
-import { describeKind } from "../../modelling/schema/drafts/errors.ts";
+import { valueKindInWords } from "../../modelling/schema/drafts/errors.ts";
 import type { LoggedEvent } from "./mapping.ts";
 import {
   type EventInterpretation,
@@ -43,15 +43,15 @@ export function invokeLogMapping<T>(event: LoggedEvent, name: string, ask: () =>
   } catch (error) {
     const { value } = event;
     const isObject = typeof value === "object" && value !== null && !Array.isArray(value);
-    const found = Array.isArray(value) ? "a list" : describeKind(value);
+    const found = Array.isArray(value) ? "a list" : valueKindInWords(value);
     if (error instanceof MappingError) throw error;
     const why = isObject ? bigIntegerHint(value) : `; the event is ${found}, and no object`;
-    throw mappingError(event, `${name} threw ${thrownText(error)}${why}`);
+    throw logMappingError(event, `${name} threw ${thrownText(error)}${why}`);
   }
   if (!(answer instanceof Promise)) return answer;
   // Avoid an unhandled rejection if the promise fails later.
   answer.catch(() => undefined);
-  throw mappingError(event, `${name} returned a promise: it cannot be async`);
+  throw logMappingError(event, `${name} returned a promise: it cannot be async`);
 }
 
 function bigIntegerHint(value: unknown): string {
@@ -80,7 +80,7 @@ export function interpretationsOfEvent(
   if (answer === null) return null;
   if (!Array.isArray(answer)) return [readingIn(answer, event)];
   if (answer.length === 0)
-    throw mappingError(event, "event returned an empty list: return null to ignore the event");
+    throw logMappingError(event, "event returned an empty list: return null to ignore the event");
   return answer.map((one) => readingIn(one, event));
 }
 
@@ -88,10 +88,11 @@ function readingIn(one: unknown, event: LoggedEvent): EventInterpretation {
   if (!isPlain(one) || !("steps" in one)) return requireKnown(one, event);
   const { steps, ...rest } = one;
   const stray = Object.keys(rest).find((name) => name !== "after");
-  if (stray !== undefined) throw mappingError(event, `event returned steps with ${noPart(stray, SEQUENCE)}`);
+  if (stray !== undefined)
+    throw logMappingError(event, `event returned steps with ${noPart(stray, SEQUENCE)}`);
   const stepsIn = (list: unknown): Known[] => {
     if (Array.isArray(list)) return list.map((step) => requireKnown(step, event));
-    throw mappingError(
+    throw logMappingError(
       event,
       `steps is ${describeValue(list)}: return a list of steps, such as [{ action: "…" }]`,
     );
@@ -108,29 +109,29 @@ function readingIn(one: unknown, event: LoggedEvent): EventInterpretation {
 
 function requireKnown(one: unknown, event: LoggedEvent): Known {
   if (typeof one !== "object" || one === null || Array.isArray(one))
-    throw mappingError(
+    throw logMappingError(
       event,
       `event returned ${describeValue(one)}: return null to ignore the event, or a step such as { action: "…" }`,
     );
   for (const [name, part] of Object.entries(one)) {
     if (!KNOWN.includes(name as keyof Known))
-      throw mappingError(event, `event returned an object with ${noPart(name, [...KNOWN, "steps"])}`);
+      throw logMappingError(event, `event returned an object with ${noPart(name, [...KNOWN, "steps"])}`);
     if (part === undefined) throw undefinedPartError(event, name);
   }
   const { action, with: given, after } = one as { readonly [K in keyof Known]: unknown };
   const names: readonly unknown[] = Array.isArray(action) ? action : [action];
   const stray = names.find((name) => typeof name !== "string");
   if (action === null && given !== undefined)
-    throw mappingError(event, "with has values, but there is no action");
+    throw logMappingError(event, "with has values, but there is no action");
   if (action !== undefined && action !== null && (stray !== undefined || names.includes(undefined)))
-    throw mappingError(
+    throw logMappingError(
       event,
       `action is ${describeValue(stray)}: return the name of an action, or a list of names`,
     );
   if (given !== undefined && !isPlain(given))
-    throw mappingError(event, `with is ${describeValue(given)}: return values by the names of parameters`);
+    throw logMappingError(event, `with is ${describeValue(given)}: return values by the names of parameters`);
   if (after !== undefined && typeof after !== "function")
-    throw mappingError(
+    throw logMappingError(
       event,
       `after is ${describeValue(after)}: return a function of the state after the step`,
     );
@@ -144,7 +145,10 @@ function requireKnown(one: unknown, event: LoggedEvent): Known {
 function answerAfter(event: LoggedEvent, ask: () => unknown): boolean | string {
   const answer = invokeLogMapping(event, "after", ask);
   if (typeof answer === "boolean" || typeof answer === "string") return answer;
-  throw mappingError(event, `after returned ${describeKind(answer)}: return true, false, or what is wrong`);
+  throw logMappingError(
+    event,
+    `after returned ${valueKindInWords(answer)}: return true, false, or what is wrong`,
+  );
 }
 
 /** Checks a pattern, and wraps its predicates so that they must return a boolean. */
@@ -154,15 +158,15 @@ function patternIn(pattern: unknown, path: string, event: LoggedEvent): unknown 
     return (value: unknown): boolean => {
       const answer: unknown = invokeLogMapping(event, path, () => pattern(value));
       if (typeof answer === "boolean") return answer;
-      throw mappingError(
+      throw logMappingError(
         event,
-        `${path} returned ${describeKind(answer)}: return whether the value fits, true or false`,
+        `${path} returned ${valueKindInWords(answer)}: return whether the value fits, true or false`,
       );
     };
   if (typeof pattern !== "object" || pattern === null) return pattern;
   if (Array.isArray(pattern)) return pattern.map((part, i) => patternIn(part, `${path}[${i}]`, event));
   if (!isPlain(pattern))
-    throw mappingError(
+    throw logMappingError(
       event,
       `${path} is ${describeValue(pattern)}: return a plain value, or a function that tests the value`,
     );
@@ -186,11 +190,11 @@ export function describeValue(value: unknown): string {
   if (value === undefined || Number.isNaN(value)) return String(value);
   if (Array.isArray(value)) return "a list";
   const name: unknown = typeof value === "object" && value !== null ? value.constructor?.name : undefined;
-  return typeof name === "string" && name !== "Object" ? `a ${name}` : describeKind(value);
+  return typeof name === "string" && name !== "Object" ? `a ${name}` : valueKindInWords(value);
 }
 
 const undefinedPartError = (event: LoggedEvent, name: string): MappingError =>
-  mappingError(event, `${name} is undefined: does the event lack that field? Leave out what is not known`);
+  logMappingError(event, `${name} is undefined: does the event lack that field? Leave out what is not known`);
 
-export const mappingError = ({ place }: LoggedEvent, what: string): MappingError =>
+export const logMappingError = ({ place }: LoggedEvent, what: string): MappingError =>
   new MappingError(`${place}: the mapping's ${what}`);

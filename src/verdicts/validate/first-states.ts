@@ -6,7 +6,7 @@ import { invokeLogMapping } from "./call-mapping.ts";
 import type { LoggedEvent, Mapping } from "./mapping.ts";
 
 /** The first states of the model, as the mapping's `first` changes them.  @throws MappingError */
-export function mappedFirstStates(
+export function initialStatesForLog(
   instance: Instance,
   mapping: Mapping,
   log: Iterable<LoggedEvent>,

@@ -19,7 +19,7 @@ export interface MappedLogEvent extends LoggedEvent {
 }
 
 /** The events of a log, by node. They are read on demand, and kept until {@link forget} drops them. */
-export class EventStreams {
+export class LogEventStreamsByNode {
   readonly names: readonly string[];
   readonly #counts: readonly number[];
   readonly #mapping: Mapping;

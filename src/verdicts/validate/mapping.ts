@@ -74,11 +74,11 @@ type Together<U> = {
 
 /** An event as parsed from a log. An integer beyond 2^53 is a `bigint`. */
 // biome-ignore lint/suspicious/noExplicitAny: who writes a mapping knows what the log has
-export type LoggedValue = any;
+export type RawLogEventValue = any;
 
 /** An event and its location: `server.log:17`. */
 export interface LoggedEvent {
-  readonly value: LoggedValue;
+  readonly value: RawLogEventValue;
   readonly place: string;
   /** Its file, if the log has several. */
   readonly file?: string;
@@ -94,18 +94,18 @@ export interface Mapping<M extends Model = Model> {
    * The step that an event stands for, or a list of alternatives; `null` to ignore the event. Every other event has to
    * be explained.
    */
-  event(event: LoggedValue): ReadingOf<M> | Several<ReadingOf<M>> | null;
+  event(event: RawLogEventValue): ReadingOf<M> | Several<ReadingOf<M>> | null;
   /** The node that logged the event. The events of one node happened in order; by default, each file is one node. */
-  node?(event: LoggedValue): string | number | bigint;
+  node?(event: RawLogEventValue): string | number | bigint;
   /** When it happened, in milliseconds by the clock of its node. */
-  time?(event: LoggedValue): number | bigint;
+  time?(event: RawLogEventValue): number | bigint;
   /** The event's vector clock: how many events of each node it knows of, keyed by the names that `node` returns. */
-  clock?(event: LoggedValue): { readonly [node: string]: number };
+  clock?(event: RawLogEventValue): { readonly [node: string]: number };
   /** The bounds that the model needs for this event, such as its ballot. The maximum over all events, ignored ones included, is used. */
-  bounds?(event: LoggedValue): { readonly [K in keyof M["bounds"]]?: number } | undefined;
+  bounds?(event: RawLogEventValue): { readonly [K in keyof M["bounds"]]?: number } | undefined;
   /** Changes each first state of the model to the one in which the log begins. It reads as many events as it needs. */
   // biome-ignore lint/suspicious/noExplicitAny: as for `after`
-  first?(state: any, events: Iterable<LoggedValue>): void;
+  first?(state: any, events: Iterable<RawLogEventValue>): void;
   /** Actions that the log always records, so that their steps are never filled in. */
   readonly logged?: readonly ActionOf<M>[];
 }

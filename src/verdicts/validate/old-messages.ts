@@ -4,8 +4,8 @@ import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import { statePartValue } from "../../modelling/model/plain.ts";
 import type { Domain } from "../../modelling/schema/domain.ts";
 import type { AnySchemaType } from "../../modelling/schema/drafts/type.ts";
-import { RecordPlace } from "../../modelling/schema/types/record.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { MutableRecordType } from "../../modelling/schema/types/record.ts";
+import { MutableSetType } from "../../modelling/schema/types/set.ts";
 
 /** A set whose messages are received. */
 export interface MessageSetUsage {
@@ -28,7 +28,7 @@ export function dropOldMessages(
   );
   const thin = (type: AnySchemaType, value: unknown, old: unknown): unknown => {
     if (value === undefined || old === undefined) return value;
-    if (type instanceof SetPlace) {
+    if (type instanceof MutableSetType) {
       if (!received.has(type) || type.isLookedInto) return value;
       const known = new Set(old as Iterable<unknown>);
       const all = value as readonly unknown[];
@@ -36,7 +36,7 @@ export function dropOldMessages(
       if (kept.length < all.length) thinned?.add(type);
       return kept;
     }
-    if (!(type instanceof RecordPlace)) return value;
+    if (!(type instanceof MutableRecordType)) return value;
     const fields = type.fields.map(([name, field]) => {
       const [is, was] = [value, old].map((record) => (record as { readonly [name: string]: unknown })[name]);
       return [name, thin(field, is, was)];
@@ -54,7 +54,7 @@ export function restrictToNewMessages(
 ): readonly Transition[] {
   const recent = (domain: Domain<unknown>): Domain<unknown> => {
     const { within } = domain;
-    if (!(within instanceof SetPlace) || within.isLookedInto) return domain;
+    if (!(within instanceof MutableSetType) || within.isLookedInto) return domain;
     const old = new Set(statePartValue(root, older, within) as Iterable<unknown>);
     return domainWithChoices(domain, (current, draft) =>
       domain.choices(

@@ -7,7 +7,7 @@ import type { Scalar } from "../../modelling/schema/drafts/type.ts";
 import { hasSameJsonText } from "../../modelling/schema/plain/same.ts";
 import { InternedType } from "../../modelling/schema/types/interned.ts";
 import { RecordValueType, VariantType } from "../../modelling/schema/types/record-values.ts";
-import { SetPlace } from "../../modelling/schema/types/set.ts";
+import { MutableSetType } from "../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../modelling/schema/types/subset.ts";
 import {
   EnumerationType,
@@ -105,7 +105,7 @@ export function narrowDomain(domain: Domain<unknown>, pattern: unknown): Domain<
   return domainWithChoices(domain, (current, draft) => {
     // A binary search avoids testing every message of a long list.
     const few =
-      within instanceof SetPlace ? range(within.item, current as readonly unknown[], pattern) : current;
+      within instanceof MutableSetType ? range(within.item, current as readonly unknown[], pattern) : current;
     return domain.choices(few, draft).filter((value) => fits(pattern, value));
   });
 }

@@ -2,12 +2,12 @@
 
 import type { Instance } from "../../modelling/model/instance.ts";
 import { attemptActionSteps, type PlainStep, printedParameterValues } from "../../modelling/model/plain.ts";
-import { readsOfStep, type StepRefusalReason, statePartsReadBy } from "../trace/replay.ts";
+import { fieldsReadByStep, type StepRefusalReason, statePartsReadBy } from "../trace/replay.ts";
 import { type CandidateAction, EventStepMatcher, STUTTER_STEP } from "./known-steps.ts";
 import type { MappedLogEvent } from "./log.ts";
 import { type EventInterpretation, isStepSequence, type Known } from "./mapping.ts";
 
-export interface EventRefusal {
+export interface LogEventRefusal {
   readonly event: MappedLogEvent;
   readonly refusals: readonly (StepRefusalReason | StateMismatchRefusal)[];
 }
@@ -27,11 +27,11 @@ export interface StateMismatchRefusal {
 }
 
 /** Explains for each of the events why it cannot happen in `state`. */
-export function explainRefusals(
+export function explainLogEventRefusals(
   instance: Instance,
   state: object,
   events: readonly MappedLogEvent[],
-): readonly EventRefusal[] {
+): readonly LogEventRefusal[] {
   const steps = new EventStepMatcher(instance);
   return events.map((event) => ({
     event,
@@ -76,7 +76,7 @@ function refusalOf(
     return {
       kind: "guard",
       label: refused.label.text,
-      read: readsOfStep(instance, state, transition, refused),
+      read: fieldsReadByStep(instance, state, transition, refused),
     };
   // Blame the first parameter that has no matching value.
   const open = printedParameterValues(instance, state, only);

@@ -10,7 +10,7 @@ import type { Interruptible } from "../../search/explore/paths/interruptible.ts"
 import { earliestItems } from "./earliest.ts";
 import type { EventStepMatcher } from "./known-steps.ts";
 import type { ValidationLimits } from "./limits.ts";
-import type { EventStreams, MappedLogEvent } from "./log.ts";
+import type { LogEventStreamsByNode, MappedLogEvent } from "./log.ts";
 import { type StateAtLogCut, VisitedLogCuts } from "./seen-places.ts";
 
 /** A node of the search: a state, the part of the log that is explained there, and the path that led to it. */
@@ -74,16 +74,16 @@ interface Region {
 /** The places to go on from, one that reaches the goal, or that there are too many. */
 type Expansion = SearchNode[] | SearchNode | "limit";
 
-export class ValidationSearch {
+export class LogValidationSearch {
   readonly #known: EventStepMatcher;
-  readonly #streams: EventStreams;
+  readonly #streams: LogEventStreamsByNode;
   readonly #limits: ValidationLimits;
   /** The messages of this state count as old: steps that receive them are filled in only as a last resort. */
   #older: object | undefined;
   /** The kinds of the steps that were filled in recently, latest first. */
   #usual: readonly string[] = [];
 
-  constructor(known: EventStepMatcher, streams: EventStreams, limits: ValidationLimits) {
+  constructor(known: EventStepMatcher, streams: LogEventStreamsByNode, limits: ValidationLimits) {
     this.#known = known;
     this.#streams = streams;
     this.#limits = limits;

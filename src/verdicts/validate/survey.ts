@@ -1,9 +1,9 @@
 /** The first reading of a log: counts its events, and finds its bounds and the nodes whose lines are out of order. */
 
-import { describeKind } from "../../modelling/schema/drafts/errors.ts";
+import { valueKindInWords } from "../../modelling/schema/drafts/errors.ts";
 import type { Interruptible } from "../../search/explore/paths/interruptible.ts";
 import { MappingResultHashes } from "./answer-hashes.ts";
-import { interpretationsOfEvent, invokeLogMapping, mappingError } from "./call-mapping.ts";
+import { interpretationsOfEvent, invokeLogMapping, logMappingError } from "./call-mapping.ts";
 import type { LoggedEvent, Mapping } from "./mapping.ts";
 import { clockOfEvent, nodeOfEvent } from "./stamps.ts";
 
@@ -76,6 +76,9 @@ function boundsOf(mapping: Mapping, event: LoggedEvent, isIgnored: boolean): [na
   return Object.entries(needed).flatMap(([name, value]) => {
     if (Number.isSafeInteger(value)) return [[name, value as number]];
     if (value === undefined || (isIgnored && !/^\d+$/.test(String(value)))) return [];
-    throw mappingError(event, `bounds has ${name}: ${describeKind(value)}, which is not a whole number`);
+    throw logMappingError(
+      event,
+      `bounds has ${name}: ${valueKindInWords(value)}, which is not a whole number`,
+    );
   });
 }

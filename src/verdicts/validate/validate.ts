@@ -10,7 +10,7 @@
  */
 
 import { chunkedListsToArrays } from "../../base/long-list.ts";
-import { auditPath } from "../../modelling/model/audit/audit.ts";
+import { auditTraceSteps } from "../../modelling/model/audit/audit.ts";
 import { type Instance, instantiateBoundless } from "../../modelling/model/instance.ts";
 import { BoundsError, type Model } from "../../modelling/model/model.ts";
 import { ActionError, type PlainStep } from "../../modelling/model/plain.ts";
@@ -20,16 +20,16 @@ import {
   runToCompletion,
 } from "../../search/explore/paths/interruptible.ts";
 import { requireValidLogMapping } from "./call-mapping.ts";
-import { mappedFirstStates } from "./first-states.ts";
+import { initialStatesForLog } from "./first-states.ts";
 import { EventStepMatcher, modelStepsOf } from "./known-steps.ts";
 import { defaultValidationLimits, type ValidationLimits } from "./limits.ts";
-import { EventStreams, type MappedLogEvent } from "./log.ts";
+import { LogEventStreamsByNode, type MappedLogEvent } from "./log.ts";
 import type { LoggedEvent } from "./mapping.ts";
 import { type Mapping, MappingError, ModelBuildError } from "./mapping.ts";
 import { dropOldMessages, type MessageSetUsage } from "./old-messages.ts";
 import { type LoggedViolation, LogPropertyMonitor } from "./property-monitor.ts";
-import { type EventRefusal, explainRefusals } from "./refusals.ts";
-import { ancestorsOf, recentSearchPath, type SearchNode, ValidationSearch } from "./search.ts";
+import { explainLogEventRefusals, type LogEventRefusal } from "./refusals.ts";
+import { ancestorsOf, LogValidationSearch, recentSearchPath, type SearchNode } from "./search.ts";
 import { surveyLog } from "./survey.ts";
 
 /** The bounds, fault budgets and limits of `validate`. */
@@ -69,18 +69,18 @@ export interface Validation {
   /** Steps of the run that the log does not show. */
   readonly filled: number;
   /** The events that could come next at the end of the run, and why each is impossible. Empty if none was refused. */
-  readonly refusals: readonly EventRefusal[];
+  readonly refusals: readonly LogEventRefusal[];
   /** Properties of the model that the run violates, each with the first event after which it does. */
   readonly violations: readonly LoggedViolation[];
   /** At how many of the run's steps the properties were evaluated. */
   readonly asked: number;
   /** The run, or the end of it where it is long. */
-  readonly run: LoggedRun;
+  readonly run: RunExplainingLog;
   readonly instance: Instance;
   readonly limits: ValidationLimits;
 }
 
-export interface LoggedRun {
+export interface RunExplainingLog {
   /** How many steps before `first` were dropped. */
   readonly forgotten: number;
   readonly first: object;
@@ -153,13 +153,13 @@ function* followLog(
   requireValidLogMapping(mapping);
   const found = yield* surveyLog(log, mapping, onRead);
   const instance = buildInstance(() => instantiateBoundless(model, { ...found.bounds, ...bounds }, faults));
-  const streams = new EventStreams(log, mapping, found);
+  const streams = new LogEventStreamsByNode(log, mapping, found);
   const known = new EventStepMatcher(instance, mapping.logged);
-  const search = new ValidationSearch(known, streams, limits);
+  const search = new LogValidationSearch(known, streams, limits);
   const isFirstLogged = mapping.first !== undefined;
   const monitor = new LogPropertyMonitor(instance, properties, { isFirstLogged });
   const cut = streams.names.map(() => 0);
-  const starts = mappedFirstStates(instance, mapping, log).map((state): SearchNode => {
+  const starts = initialStatesForLog(instance, mapping, log).map((state): SearchNode => {
     return { cut, state, count: 0, filled: 0, step: undefined, event: undefined, before: undefined };
   });
   if (starts.length === 0) throw new MappingError(`${model.name} has no first state`);
@@ -176,7 +176,7 @@ function* followLog(
     others: found.others,
     explained: place.count,
     filled: place.filled,
-    refusals: isStuck ? explainRefusals(instance, place.state, search.next(place)) : [],
+    refusals: isStuck ? explainLogEventRefusals(instance, place.state, search.next(place)) : [],
     ...monitor.end(place),
     run: { ...runTo(instance, place, found.events > MAX_STEPS ? LAST_STEPS : Infinity), isFirstLogged },
     instance,
@@ -240,7 +240,7 @@ function auditLastSteps(instance: Instance, place: SearchNode): void {
   const places: SearchNode[] = [];
   for (const at of ancestorsOf(place)) if (places.push(at) > LAST_STEPS) break;
   const [first, ...rest] = places.reverse();
-  auditPath(instance, { first: first!.state, steps: rest.flatMap(stepsTo) }, []);
+  auditTraceSteps(instance, { first: first!.state, steps: rest.flatMap(stepsTo) }, []);
 }
 
 /** Messages may be dropped after this many events. */
@@ -250,7 +250,7 @@ const OLD_EVENTS = 2000;
 const PAUSE_EVENTS = 256;
 
 /** Drops the places and events that backtracking can no longer reach. */
-function forget(place: SearchNode, streams: EventStreams, back: number): void {
+function forget(place: SearchNode, streams: LogEventStreamsByNode, back: number): void {
   const last = recentSearchPath(place, 2 * back).at(-1)!;
   if (last.before === undefined) return;
   (last as { before: SearchNode | undefined }).before = undefined;
@@ -261,7 +261,7 @@ function forget(place: SearchNode, streams: EventStreams, back: number): void {
  * The run to a place, at most `most` steps of it. A shortened run keeps only those older messages that its steps
  * receive.
  */
-function runTo(instance: Instance, place: SearchNode, most: number): Omit<LoggedRun, "isFirstLogged"> {
+function runTo(instance: Instance, place: SearchNode, most: number): Omit<RunExplainingLog, "isFirstLogged"> {
   const places: SearchNode[] = [];
   for (const at of ancestorsOf(place)) if (places.push(at) > most) break;
   const [first, ...rest] = places.reverse() as [SearchNode, ...SearchNode[]];

@@ -6,7 +6,7 @@ import { suiteOutcomeText } from "../../../reports/pipeline/ci-text.ts";
 import { generatedMutantsText } from "../../../reports/runs/generated-mutants-text.ts";
 import { killMatrixRowText } from "../../../reports/runs/kill-matrix.ts";
 import { runReportText } from "../../../reports/runs/run-text.ts";
-import { needsOnlyTableRow } from "../../../reports/suites/suite-table.ts";
+import { canOmitRunReport } from "../../../reports/suites/suite-table.ts";
 import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { EXIT_ERROR } from "../../../verdicts/judge/exit-codes.ts";
 import { runExitingOnInterrupt, watchForInterrupts } from "../../runner/process/interrupts.ts";
@@ -43,7 +43,7 @@ export async function ciCommand(typed: RawArguments, loadCatalog: LoadCatalog): 
     signal: watchForInterrupts().signal,
     onRun(run) {
       // A shard has no table: that comes with `--merge`.
-      if (part !== undefined || typed.has("verbose") || !needsOnlyTableRow(run))
+      if (part !== undefined || typed.has("verbose") || !canOmitRunReport(run))
         say(runReportText(run, text()));
     },
     onGenerated: (generated) => say(generatedMutantsText(generated, text())),

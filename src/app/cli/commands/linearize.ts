@@ -21,7 +21,7 @@ import {
   readStandardInput,
   STDIN_FILE_NAME,
 } from "../../runner/histories/find-histories.ts";
-import type { HistoryReply, HistoryTask } from "../../runner/histories/history-worker.ts";
+import type { HistoryCheckReply, HistoryCheckTask } from "../../runner/histories/history-worker.ts";
 import { judgeHistories } from "../../runner/histories/judge-histories.ts";
 import { watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
@@ -57,7 +57,7 @@ export async function linearizeCommand(typed: RawArguments): Promise<number> {
   const shared = new Int32Array(new SharedArrayBuffer(8));
   interrupts.signal.addEventListener("abort", () => Atomics.store(shared, 0, 1));
   const isJson = typed.has("json");
-  const task: HistoryTask = {
+  const task: HistoryCheckTask = {
     histories: typed.has("join")
       ? [{ file: typed.targets.join(" "), joined: files, repeat: repeatCommand(typed.targets, typed) }]
       : files.map((file) => ({ file, joined: undefined, repeat: repeatCommand([file], typed) })),
@@ -99,7 +99,7 @@ export async function linearizeCommand(typed: RawArguments): Promise<number> {
   return exitCode;
 }
 
-type Mistake = Exclude<HistoryReply, { readonly kind: "judged" }>;
+type Mistake = Exclude<HistoryCheckReply, { readonly kind: "judged" }>;
 
 /** Reports why there is no answer.  @returns the exit code.  @throws UsageError for a mistake of the user */
 function reportMistake(mistake: Mistake): number {
@@ -118,12 +118,12 @@ function messageOf({ kind, message }: Mistake): string {
   return `the specification or the tool is at fault: ${printableLines(message).join("\n")}`;
 }
 
-function exitCodeOf(reply: HistoryReply): number {
+function exitCodeOf(reply: HistoryCheckReply): number {
   if (reply.kind === "judged") return reply.exitCode;
   return reply.kind === "failed" ? EXIT_ERROR : EXIT_USAGE;
 }
 
-function answerOf(file: string, reply: HistoryReply | undefined): HistoryBatchEntry {
+function answerOf(file: string, reply: HistoryCheckReply | undefined): HistoryBatchEntry {
   if (reply === undefined)
     return {
       kind: "not looked at",
@@ -136,7 +136,9 @@ function answerOf(file: string, reply: HistoryReply | undefined): HistoryBatchEn
 }
 
 /** A time limit lifts the default limit on configurations. */
-function limitsOf(typed: RawArguments): Pick<HistoryTask, "maxConfigurations" | "maxBytes" | "maxSeconds"> {
+function limitsOf(
+  typed: RawArguments,
+): Pick<HistoryCheckTask, "maxConfigurations" | "maxBytes" | "maxSeconds"> {
   const configurations = readWholeNumber(typed, "max-configurations", { min: 1, max: MAX_CONFIGURATIONS });
   const time = readSeconds(typed, "max-seconds");
   const standard = time === undefined ? defaultLinearizeLimits.maxConfigurations : MAX_CONFIGURATIONS;

@@ -12,9 +12,9 @@ import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { type MutationTestResult, mutationTestExitCode } from "../../../verdicts/gate/generated-mutants.ts";
 import {
   type MutantResult,
+  type MutantWithRuns,
   mutantResultOf,
-  type TriedMutant,
-  unexpectedResults,
+  unexpectedMutantRunMessages,
 } from "../../../verdicts/gate/mutants.ts";
 import { outcomeExitCode } from "../../../verdicts/gate/outcome.ts";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
@@ -53,7 +53,7 @@ export async function mutantsCommand(typed: RawArguments, loadCatalog: LoadCatal
     signal: interrupts.signal,
     display: new TerminalProgress(process.stderr, options.isQuiet),
   });
-  const tried: TriedMutant[] = [];
+  const tried: MutantWithRuns[] = [];
   for (const { mutant, plans } of planned) {
     const runs = [];
     for (const { at } of plans) {
@@ -69,14 +69,14 @@ export async function mutantsCommand(typed: RawArguments, loadCatalog: LoadCatal
   else print(summary(tried, planned.length));
   return interrupts.signal.aborted
     ? EXIT_INTERRUPTED
-    : outcomeExitCode({ runs: [], mutants: tried, failures: tried.flatMap(unexpectedResults) });
+    : outcomeExitCode({ runs: [], mutants: tried, failures: tried.flatMap(unexpectedMutantRunMessages) });
 }
 
 const DECIDED: readonly MutantResult[] = ["killed", "survives"];
 
-function summary(tried: readonly TriedMutant[], planned: number): string {
+function summary(tried: readonly MutantWithRuns[], planned: number): string {
   const killed = tried.filter(({ runs }) => mutantResultOf(runs[0]!.run) === "killed").length;
-  const unexpected = tried.flatMap(unexpectedResults);
+  const unexpected = tried.flatMap(unexpectedMutantRunMessages);
   const open = tried.filter(({ runs }) =>
     runs.some(({ run }) => !DECIDED.includes(mutantResultOf(run))),
   ).length;

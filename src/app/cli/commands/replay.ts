@@ -15,7 +15,12 @@ import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import { printableLines } from "../../../reports/text/printable.ts";
 import { EXIT_ERROR, EXIT_VACUOUS, EXIT_VIOLATED } from "../../../verdicts/judge/exit-codes.ts";
 import { propertyNamed } from "../../../verdicts/trace/document-trace.ts";
-import { type Replay, replayBounds, replayFaults, replay as run } from "../../../verdicts/trace/replay.ts";
+import {
+  boundsForReplay,
+  faultBudgetsForReplay,
+  type Replay,
+  replay as run,
+} from "../../../verdicts/trace/replay.ts";
 import { isPlainRunTrace, type TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { buildTargetInstance } from "../../runner/plan/plan.ts";
 import { reportNoAnswer } from "../../runner/process/notices.ts";
@@ -81,13 +86,13 @@ async function open(name: string, document: TraceDocument, loadCatalog: LoadCata
 }
 
 function instanceFor(target: CheckTarget, document: TraceDocument): Instance {
-  const bounds = replayBounds(target.model, document);
+  const bounds = boundsForReplay(target.model, document);
   const isOfLog = document.trace.first.isLogged ?? needsBoundlessInstance(target.model, document);
   return isOfLog
     ? instantiateBoundless(target.model, bounds, document.trace.first.isAssumed && document.faults)
     : buildTargetInstance(target, {
         bounds,
-        faults: replayFaults(buildTargetInstance(target, { bounds, faults: {} }), document),
+        faults: faultBudgetsForReplay(buildTargetInstance(target, { bounds, faults: {} }), document),
       });
 }
 

@@ -3,7 +3,7 @@
 import { writeAtomically } from "../../../base/atomic-write.ts";
 import { didYouMean } from "../../../base/suggestion.ts";
 import { throwIfDiskFull, writeFailureOf } from "../../../base/write-error.ts";
-import { jsonPieces } from "../../../modelling/schema/plain/json-text.ts";
+import { jsonTextChunks } from "../../../modelling/schema/plain/json-text.ts";
 import { showTraceText } from "../../../reports/runs/show-text.ts";
 import { createTerminalStyler } from "../../../reports/text/paint.ts";
 import {
@@ -19,7 +19,7 @@ import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { readWholeNumber } from "../options/option-values.ts";
 import { readTraceArgument } from "../options/trace-file.ts";
-import { print, printPieces, shouldPrintColor, terminalWidth } from "../output/streams.ts";
+import { print, printTextChunks, shouldPrintColor, terminalWidth } from "../output/streams.ts";
 
 /** @returns the exit code.  @throws UsageError */
 export async function showCommand(typed: RawArguments): Promise<number> {
@@ -45,7 +45,7 @@ export async function showCommand(typed: RawArguments): Promise<number> {
     return 0;
   }
   if (typed.has("json")) {
-    printPieces(jsonPieces(toStoredTrace(document)));
+    printTextChunks(jsonTextChunks(toStoredTrace(document)));
     return 0;
   }
   const paint = createTerminalStyler(shouldPrintColor(typed.has("no-color")));

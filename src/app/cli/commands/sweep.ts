@@ -7,7 +7,7 @@ import { UsageError } from "../../runner/process/usage-error.ts";
 import { checkOptions } from "../options/check-options.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { openKnownViolationsFile } from "../options/known-options.ts";
-import { readRanges, readWholeNumber } from "../options/option-values.ts";
+import { readSweepRangesOption, readWholeNumber } from "../options/option-values.ts";
 import { printRuns } from "../output/print-runs.ts";
 
 /** @returns the exit code.  @throws UsageError */
@@ -16,8 +16,8 @@ export async function sweepCommand(typed: RawArguments, loadCatalog: LoadCatalog
     throw new UsageError("sweep needs a target, as `check` takes them: try `muchado sweep paxos`");
   const { known, forgets } = await openKnownViolationsFile(typed);
   const sweeping = {
-    bounds: readRanges(typed, "bound"),
-    faults: readRanges(typed, "faults"),
+    bounds: readSweepRangesOption(typed, "bound"),
+    faults: readSweepRangesOption(typed, "faults"),
     folder: typed.value("results"),
     seed: readWholeNumber(typed, "seed", { min: 0, max: MAX_SEED }),
     forgets,

@@ -38,7 +38,7 @@ import { printRemark, reportNoAnswer } from "../../runner/process/notices.ts";
 import { readToolVersion } from "../../runner/process/tool-version.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
-import { readAssignments, readSeconds, readWholeNumber } from "../options/option-values.ts";
+import { readNamedNumbersOption, readSeconds, readWholeNumber } from "../options/option-values.ts";
 import { print, shouldPrintColor } from "../output/streams.ts";
 import { TerminalProgress } from "../output/terminal-progress.ts";
 
@@ -157,8 +157,8 @@ async function planTyped(typed: RawArguments, loadCatalog: LoadCatalog): Promise
     );
   const options = {
     ...limitsOf(typed),
-    bounds: readAssignments(typed, "bound"),
-    faults: readAssignments(typed, "faults"),
+    bounds: readNamedNumbersOption(typed, "bound"),
+    faults: readNamedNumbersOption(typed, "faults"),
     ...(typed.values("property").length > 0 && { properties: typed.values("property") }),
   };
   const target = typed.value("target");

@@ -6,13 +6,13 @@ import type { DiskLimits } from "../../runner/files/disk-file.ts";
 import { CHECKPOINT_SECONDS } from "../../runner/plan/defaults.ts";
 import { parseReductions } from "../../runner/plan/reductions.ts";
 import type { CheckLimits, CheckSettings } from "../../runner/plan/settings.ts";
-import { defaultMemoryLimit, usableWorkers } from "../../runner/plan/settings.ts";
+import { defaultMemoryLimit, usableWorkerCount } from "../../runner/plan/settings.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "./command-line.ts";
 import {
   givenOptionsAsArguments,
-  readAssignments,
   readByteCount,
+  readNamedNumbersOption,
   readSeconds,
   readTwoChoiceOption,
   readWholeNumber,
@@ -62,8 +62,8 @@ export function checkOptions(
   const [checkpoint, resume] = [typed.value("checkpoint"), typed.value("resume")];
   return {
     targets: typed.targets,
-    bounds: values?.bounds ?? readAssignments(typed, "bound"),
-    faults: values?.faults ?? readAssignments(typed, "faults"),
+    bounds: values?.bounds ?? readNamedNumbersOption(typed, "bound"),
+    faults: values?.faults ?? readNamedNumbersOption(typed, "faults"),
     properties: typed.values("property"),
     skip: typed.values("skip"),
     reductions: parseReductions(typed.value("reduce") ?? "none"),
@@ -113,5 +113,5 @@ export function memoryLimitOf(typed: RawArguments): number {
 
 /** The workers that `--workers` asks for, or else `standard`. */
 export function workerCountOf(typed: RawArguments, standard?: number): number {
-  return usableWorkers(readWholeNumber(typed, "workers", { min: 1, max: MAX_WORKERS }) ?? standard);
+  return usableWorkerCount(readWholeNumber(typed, "workers", { min: 1, max: MAX_WORKERS }) ?? standard);
 }

@@ -1,7 +1,7 @@
 /** Declares the options that several commands share. */
 
 import { DEFAULT_STEP_TIMEOUT_SECONDS } from "../../../search/explore/threads/watchdog.ts";
-import { DEFAULT_KNOWN_FILE } from "../../../verdicts/gate/known-violations.ts";
+import { DEFAULT_KNOWN_VIOLATIONS_FILE } from "../../../verdicts/gate/known-violations.ts";
 import { DEFAULT_MEMORY_PERCENT } from "../../runner/plan/defaults.ts";
 
 export interface OptionDeclaration {
@@ -54,7 +54,7 @@ export const boundsOptionDeclarations = {
 export const knownFileOptionDeclarations = {
   known: textOption(
     "FILE",
-    `the violations that pass; by default those in ${DEFAULT_KNOWN_FILE}, if there is one`,
+    `the violations that pass; by default those in ${DEFAULT_KNOWN_VIOLATIONS_FILE}, if there is one`,
   ),
   accept: flagOption("add all violations that are found to that file, and remove those that are gone"),
   forget: textOption("ID", "first remove this violation from that file (repeatable)"),

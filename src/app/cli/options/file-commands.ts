@@ -17,7 +17,7 @@ const traceFile: CommandOperand = {
   about: "a file that `muchado check --out DIR` wrote; by default the last violation found in this folder",
 };
 
-export const fileCommands = {
+export const fileCommandDeclarations = {
   show: {
     about: "show the last violation, or a trace file, step by step",
     operand: traceFile,

@@ -23,7 +23,7 @@ import {
   searchOptionDeclarations,
   textOption,
 } from "./common-options.ts";
-import { fileCommands } from "./file-commands.ts";
+import { fileCommandDeclarations } from "./file-commands.ts";
 import { argumentsBeforeDoubleDash } from "./option-words.ts";
 
 const targets = (about: string): CommandOperand => ({ name: "target", isMany: true, about });
@@ -206,7 +206,7 @@ export const commandDeclarations = {
       ...outputOptionDeclarations,
     },
   },
-  ...fileCommands,
+  ...fileCommandDeclarations,
   estimate: {
     about: "give a lower bound on the states of a check, and estimate its cost from smaller bounds",
     operand: targets("as for `check`"),

@@ -70,12 +70,12 @@ export function givenOptionsAsArguments(typed: RawArguments, options: readonly s
 }
 
 /** Parses the values of `--bound a=1 --bound b=2` or `--faults a=1,b=2`. */
-export function readAssignments(typed: RawArguments, option: string): Assignments {
+export function readNamedNumbersOption(typed: RawArguments, option: string): Assignments {
   return namedValues(typed, option, "name=number", naturalIn);
 }
 
-/** Like {@link readAssignments}, but a value may also be a range: `1..3`, `..3` or `2..`. */
-export function readRanges(typed: RawArguments, option: string): SweepRanges {
+/** Like {@link readNamedNumbersOption}, but a value may also be a range: `1..3`, `..3` or `2..`. */
+export function readSweepRangesOption(typed: RawArguments, option: string): SweepRanges {
   return namedValues(typed, option, "name=number or name=from..to", (text) => {
     const [, from, to] = /^(\d{1,15})?\.\.(\d{1,15})?$/.exec(text) ?? [];
     if ((from ?? to) === undefined) return naturalIn(text);

@@ -1,6 +1,6 @@
 /** Writes the output of the command line: results to stdout, everything else to stderr. */
 
-import { batchPieces } from "../../../modelling/schema/plain/json-text.ts";
+import { batchTextChunks } from "../../../modelling/schema/plain/json-text.ts";
 import { interrupt } from "../../runner/process/interrupts.ts";
 
 let isReaderGone = false;
@@ -36,8 +36,8 @@ export function print(text: string): void {
 }
 
 /** Prints results that may be longer than a string can be. */
-export function printPieces(pieces: Iterable<string>): void {
-  for (const passage of batchPieces(pieces)) print(passage);
+export function printTextChunks(pieces: Iterable<string>): void {
+  for (const passage of batchTextChunks(pieces)) print(passage);
 }
 
 /** Whether any result has been printed. */
@@ -51,7 +51,7 @@ export function printError(text: string): void {
 }
 
 /** Resolves when all that was printed is written. */
-export async function flush(): Promise<void> {
+export async function flushStdout(): Promise<void> {
   if (!isReaderGone) await new Promise((resolve) => process.stdout.write("", resolve));
 }
 

@@ -7,7 +7,7 @@ import {
   progressSentence,
   stageProgressSentence,
 } from "../../../reports/runs/progress-line.ts";
-import { ProgressRate } from "../../../reports/runs/progress-rate.ts";
+import { ProgressRateEstimator } from "../../../reports/runs/progress-rate.ts";
 import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import type { ProgressDisplay, ProgressLine } from "../../runner/run/progress.ts";
 import { setProgressLineEraser } from "./streams.ts";
@@ -30,7 +30,7 @@ export class TerminalProgress implements ProgressDisplay {
   }
 
   begin(title: string): ProgressLine {
-    const pace = new ProgressRate();
+    const pace = new ProgressRateEstimator();
     let nextLine = SECONDS_BETWEEN_LINES;
     const write = (seconds: number, line: (width: number) => string, sentence: () => string): void => {
       if (this.#isQuiet || this.#lines[0] !== own) return;

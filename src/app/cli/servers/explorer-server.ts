@@ -3,7 +3,7 @@
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { type ExplorerBackend, NoSuchPath } from "../../../reports/page/explorer.ts";
-import type { ChoicePath } from "../../../reports/page/page-data.ts";
+import type { StepIndexPath } from "../../../reports/page/page-data.ts";
 import { decodeTrace, UnreadableTrace } from "../../../verdicts/trace/trace-bytes.ts";
 
 /** The server listens only here, so other machines cannot connect. */
@@ -60,7 +60,7 @@ async function reply(
   if (!isSameOrigin(request, portOf(server))) return text(403, "only the explorer's own page may ask");
   const { pathname, searchParams } = new URL(request.url ?? "/", `http://${LOOPBACK}`);
   const watched = searchParams.get("watched") ?? "";
-  const way = (): ChoicePath => readWay(searchParams.get("way") ?? "0");
+  const way = (): StepIndexPath => readWay(searchParams.get("way") ?? "0");
   switch (`${request.method} ${pathname}`) {
     case "GET /":
       return { status: 200, type: "text/html", body: page };

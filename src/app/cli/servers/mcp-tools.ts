@@ -7,7 +7,7 @@ import { type ChildOptions, checkInChild } from "../../runner/check-in-child.ts"
 import type { CheckRequest, ProveOptions } from "../../runner/plan/request.ts";
 import { type LaunchOptions, launchChild } from "../../runner/process/launch.ts";
 import { noticeLine } from "../../runner/process/notices.ts";
-import { textOfRun, textOfSummary } from "../output/print-runs.ts";
+import { formatMultiRunSummary, formatSingleRunReport } from "../output/print-runs.ts";
 
 type ToolContext = LaunchOptions & { readonly folder: string };
 
@@ -187,10 +187,12 @@ async function check(
   if ("error" in reply) return { text: noticeLine(reply.error), isError: true };
   const { document, traceFiles, remarks, unwritten } = reply;
   const style = { width: undefined, paint: createTerminalStyler(false), isVerbose, hasCoverage: false };
-  const runs = traceFiles.map((files, i) => textOfRun(document.runs[i]!, files, document.runs.length, style));
+  const runs = traceFiles.map((files, i) =>
+    formatSingleRunReport(document.runs[i]!, files, document.runs.length, style),
+  );
   const notices = unwritten === undefined ? remarks : remarks + noticeLine(unwritten);
   return {
-    text: runs.join("") + textOfSummary(reply, style) + notices,
+    text: runs.join("") + formatMultiRunSummary(reply, style) + notices,
     isError: document.exitCode >= EXIT_USAGE,
   };
 }

@@ -6,7 +6,7 @@ import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import type { StateLayoutConverter } from "../../../search/explore/checkpoints/snapshot.ts";
 import {
   restoreSnapshot,
-  type Snapshot,
+  type SearchSnapshot,
   SnapshotTooLarge,
   snapshotArraySinks,
 } from "../../../search/explore/checkpoints/snapshot.ts";
@@ -100,7 +100,7 @@ export class RunCheckpoints {
       ...(to !== undefined && {
         snapshots: {
           everySeconds: this.#everySeconds,
-          keep: (snapshot: Snapshot) => this.#keep(to, snapshot),
+          keep: (snapshot: SearchSnapshot) => this.#keep(to, snapshot),
         },
       }),
       ...(from !== undefined && { resume: resumingFrom(from) }),
@@ -137,7 +137,7 @@ export class RunCheckpoints {
     return this.#from !== undefined && resolve(this.#from.path) === resolve(path);
   }
 
-  async #keep(to: string, snapshot: Snapshot): Promise<void> {
+  async #keep(to: string, snapshot: SearchSnapshot): Promise<void> {
     if (await tryToWriteCheckpoint(to, this.#identity, snapshot)) this.#hasWritten = true;
   }
 }
@@ -146,7 +146,7 @@ export class RunCheckpoints {
 export async function tryToWriteCheckpoint(
   to: string,
   identity: SearchIdentity,
-  snapshot: Snapshot,
+  snapshot: SearchSnapshot,
 ): Promise<boolean> {
   try {
     await writeCheckpoint(to, identity, snapshot);

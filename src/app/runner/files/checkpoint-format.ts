@@ -11,7 +11,7 @@ import { closeSync, fstatSync, openSync, readSync, statSync } from "node:fs";
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type {
-  Snapshot,
+  SearchSnapshot,
   SnapshotArraySink,
   SnapshotHeader,
 } from "../../../search/explore/checkpoints/snapshot.ts";
@@ -65,13 +65,13 @@ const MAX_HEADER_BYTES = 2 ** 28;
 /** The size of one copy. Shared memory must be copied before it can be written to a file. */
 const CHUNK_BYTES = 2 ** 22;
 
-type Part = Snapshot["parts"][number];
+type Part = SearchSnapshot["parts"][number];
 
 /** Writes a checkpoint atomically.  @throws NodeJS.ErrnoException */
 export async function writeCheckpoint(
   path: string,
   identity: SearchIdentity,
-  snapshot: Snapshot,
+  snapshot: SearchSnapshot,
 ): Promise<void> {
   const partial = `${path}.partial`;
   try {
@@ -93,7 +93,7 @@ export async function writeCheckpoint(
 async function writeAll(
   file: FileHandle,
   identity: SearchIdentity,
-  { header, parts }: Snapshot,
+  { header, parts }: SearchSnapshot,
 ): Promise<void> {
   const bytes = parts.map(({ byteLength }) => byteLength);
   const text = Buffer.from(JSON.stringify({ identity, snapshot: header, bytes } satisfies Header));

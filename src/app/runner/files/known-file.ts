@@ -7,7 +7,7 @@ import { withFileLock } from "../../../base/file-lock.ts";
 import { realPathOf } from "../../../base/real-path.ts";
 import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import {
-  DEFAULT_KNOWN_FILE,
+  DEFAULT_KNOWN_VIOLATIONS_FILE,
   type KnownViolation,
   type KnownViolations,
 } from "../../../verdicts/gate/known-violations.ts";
@@ -50,7 +50,7 @@ export class KnownViolationsFile {
     accepts = false,
   }: KnownViolationsFileOptions): Promise<KnownViolationsFile | undefined> {
     if (given === "") throw new UsageError("--known needs the name of a file");
-    const path = given ?? join(folder, DEFAULT_KNOWN_FILE);
+    const path = given ?? join(folder, DEFAULT_KNOWN_VIOLATIONS_FILE);
     if (!existsSync(path) && !accepts) {
       if (given === undefined) return undefined;
       throw new UsageError(`${path}: there is no such file of known violations; --accept writes it`);
@@ -62,7 +62,7 @@ export class KnownViolationsFile {
 
   private constructor(path: string, accepts: boolean, validate: Validate) {
     this.path = path;
-    this.isStandard = resolve(path) === resolve(DEFAULT_KNOWN_FILE);
+    this.isStandard = resolve(path) === resolve(DEFAULT_KNOWN_VIOLATIONS_FILE);
     this.accepts = accepts;
     this.#realPath = realPathOrRefusal(path);
     this.#validate = validate;

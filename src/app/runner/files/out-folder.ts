@@ -10,7 +10,7 @@ import { jsonText } from "../../../modelling/schema/plain/json-text.ts";
 import type { SolverScript } from "../../../proofs/prove/prove.ts";
 import { proofDocument } from "../../../reports/runs/proof-document.ts";
 import { escapeUnprintable } from "../../../reports/text/printable.ts";
-import { documentToJson, type ResultsDocument } from "../../../verdicts/judge/document.ts";
+import { type ResultsDocument, resultsDocumentToJson } from "../../../verdicts/judge/document.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { encodeTrace, type TraceEncoding } from "../../../verdicts/trace/trace-bytes.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
@@ -43,7 +43,11 @@ export class OutFolder {
   /** Writes the document of one run. */
   writeRun(document: ResultsDocument): void {
     const run = document.runs[0]!;
-    this.#write(stemOfRun(run), ".json", jsonText((run.proof ? proofDocument : documentToJson)(document)));
+    this.#write(
+      stemOfRun(run),
+      ".json",
+      jsonText((run.proof ? proofDocument : resultsDocumentToJson)(document)),
+    );
   }
 
   /** Writes the queries of a proof to a folder of their own, in place of those of an earlier run. */

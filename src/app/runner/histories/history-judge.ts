@@ -12,7 +12,7 @@ import {
   type IsolationLevel,
   requirementsByIsolationLevel,
 } from "../../../specifications/history/isolation/isolation-level.ts";
-import { transactionRecording } from "../../../specifications/history/isolation/transaction.ts";
+import { transactionLogFormat } from "../../../specifications/history/isolation/transaction.ts";
 import { CONFIGURATIONS_PER_POLL } from "../../../specifications/history/linearizability/search.ts";
 import { withInitialValue } from "../../../specifications/history/objects/specifications.ts";
 import type { Value } from "../../../specifications/history/operations/value.ts";
@@ -50,11 +50,11 @@ export interface JudgedHistory {
   /** Whether a limit or an interrupt came before the verdict. */
   readonly wasCut: boolean;
   /** Formats the answer as text if `options` are given, and as JSON otherwise. */
-  readonly print: (about: CommonHistoryAnswerFields, options: HistoryTextOptions | undefined) => string;
+  readonly print: (about: CommonHistoryResultFields, options: HistoryTextOptions | undefined) => string;
 }
 
 /** The fields that answers of both kinds share. */
-export type CommonHistoryAnswerFields = Pick<
+export type CommonHistoryResultFields = Pick<
   HistoryCheckResult,
   "tool" | "exitCode" | "file" | "seconds" | "repeat"
 > & {
@@ -103,7 +103,7 @@ function isolationJudge(level: IsolationLevel, initial: Value): HistoryChecker {
   return (parse, { maxConfigurations: maxSteps, keepGoing }) => {
     const { keepsTime, keepsSessions } = requirementsByIsolationLevel[level];
     const needs = { endsAreEnough: !keepsTime, needsProcesses: keepsSessions };
-    const recorded = parse({ recording: transactionRecording, ...needs });
+    const recorded = parse({ recording: transactionLogFormat, ...needs });
     const judgement = judgeIsolation(recorded, { level, initial, maxSteps, keepGoing: () => keepGoing(1) });
     return {
       verdict: judgement.verdict,

@@ -17,7 +17,7 @@ import { STDIN_FILE_NAME } from "./find-histories.ts";
 import type { ConsistencyCriterion } from "./history-judge.ts";
 import { createHistoryChecker, type HistoryChecker, type JudgedHistory } from "./history-judge.ts";
 
-export interface HistoryTask {
+export interface HistoryCheckTask {
   readonly histories: readonly HistoryToJudge[];
   /** What was read from standard input. */
   readonly input: string | undefined;
@@ -53,7 +53,7 @@ export interface HistoryToJudge {
  * The result for one history: a formatted answer, or an error. The error may lie in the history, in the options or the
  * specification that all histories share, or in the tool.
  */
-export type HistoryReply =
+export type HistoryCheckReply =
   | {
       readonly kind: "judged";
       readonly verdict: JudgedHistory["verdict"];
@@ -76,7 +76,7 @@ const EXIT_CODES: { readonly [Verdict in JudgedHistory["verdict"]]: number } = {
   unknown: EXIT_INCONCLUSIVE,
 };
 
-async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
+async function* work(task: HistoryCheckTask): AsyncGenerator<HistoryCheckReply> {
   try {
     const judge = await createHistoryChecker(task.comparison, task.initial);
     for (const [index, history] of task.histories.entries()) {
@@ -93,8 +93,8 @@ async function* work(task: HistoryTask): AsyncGenerator<HistoryReply> {
 function answerTo(
   { file, joined, repeat }: HistoryToJudge,
   judge: HistoryChecker,
-  { shared, input, maxSeconds, print, tool, isUnknownAccepted, ...limits }: HistoryTask,
-): HistoryReply {
+  { shared, input, maxSeconds, print, tool, isUnknownAccepted, ...limits }: HistoryCheckTask,
+): HistoryCheckReply {
   const start = performance.now();
   const isInterrupted = (): boolean => Atomics.load(shared, 0) !== 0;
   const keepGoing = (configurations: number): boolean => {
@@ -127,7 +127,7 @@ function answerTo(
   }
 }
 
-function mistakeOf(error: unknown, isAboutHistory: boolean): HistoryReply {
+function mistakeOf(error: unknown, isAboutHistory: boolean): HistoryCheckReply {
   const message = error instanceof Error ? error.message : String(error);
   if (error instanceof ProgramError) return { kind: "program", isAboutHistory, message };
   const isUsage = error instanceof UsageError || error instanceof HistoryFileError;

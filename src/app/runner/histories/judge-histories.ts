@@ -2,7 +2,7 @@
 
 import { runTaskInThread } from "../process/task-thread.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
-import type { HistoryReply, HistoryTask } from "./history-worker.ts";
+import type { HistoryCheckReply, HistoryCheckTask } from "./history-worker.ts";
 
 const MILLISECONDS_BETWEEN_PROGRESS = 500;
 
@@ -11,11 +11,11 @@ const MILLISECONDS_BETWEEN_PROGRESS = 500;
  * @returns one reply for each history, or fewer after an interrupt or a fault of the specification
  */
 export async function judgeHistories(
-  task: HistoryTask,
+  task: HistoryCheckTask,
   signal: AbortSignal,
   display: ProgressDisplay,
-  hear: (reply: HistoryReply) => void,
-): Promise<readonly HistoryReply[]> {
+  hear: (reply: HistoryCheckReply) => void,
+): Promise<readonly HistoryCheckReply[]> {
   const start = performance.now();
   const line = display.begin(task.histories.length === 1 ? task.histories[0]!.file : "histories");
   const timer = setInterval(() => {

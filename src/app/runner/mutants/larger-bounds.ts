@@ -7,7 +7,7 @@ import { isBoundName } from "../../../systems/language/types/check-theorem.ts";
 import type { RaisedBound } from "../../../verdicts/gate/generated-mutants.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isTheoremSource } from "../targets/model-digest.ts";
+import { isTheoremLoadArguments } from "../targets/model-digest.ts";
 
 export interface LargerBounds {
   readonly bounds: Assignments;
@@ -46,13 +46,13 @@ const withoutTimes = ({ times: _, ...others }: Assignments): Assignments => othe
 
 /** Whether the run has the times that its theorem takes unasked. If Muchado has chosen them, it chooses again for more calls. */
 function hasChosenTimes({ reference, instance: { model, bounds, budgets } }: PlannedRun): boolean {
-  if (!isTheoremSource(reference.argument) || bounds.times === undefined) return false;
+  if (!isTheoremLoadArguments(reference.argument) || bounds.times === undefined) return false;
   return instantiate(model, withoutTimes(bounds), budgets).bounds.times === bounds.times;
 }
 
 /** The constants that a theorem gives as numbers. */
 function constantsOf({ reference: { argument } }: PlannedRun): Assignments {
-  if (!isTheoremSource(argument)) return {};
+  if (!isTheoremLoadArguments(argument)) return {};
   const given = argument.program.declarations.flatMap((one) =>
     one.kind === "theorem" && one.name.text === argument.name ? one.given : [],
   );

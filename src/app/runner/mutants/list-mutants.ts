@@ -6,10 +6,10 @@ import { displayPath } from "../../../modelling/model/stack.ts";
 import type { TheoremLoadArguments } from "../../../systems/language/theorem/load-theorem.ts";
 import type { UnmutatedCode } from "../../../verdicts/gate/generated-mutants.ts";
 import {
+  describeMutation,
   type Mutation,
+  type MutationDescription,
   mutatedText,
-  type ShownMutation,
-  showMutation,
   sourcePlaceAtOffset,
 } from "../../../verdicts/mutate/mutation.ts";
 import { programMutations } from "../../../verdicts/mutate/program-mutations.ts";
@@ -25,7 +25,7 @@ import { isScriptName, type ModelScripts, parseScripts } from "./model-scripts.t
 import type { ModelVariant } from "./mutant-models.ts";
 
 export interface ListedMutant {
-  readonly shown: ShownMutation;
+  readonly shown: MutationDescription;
   /** Whether the run of the plan with this index can reach the change. */
   isReachedBy(plan: number): boolean;
   /** Whether no step at the target's own bounds and budgets runs the changed code. Larger ones may still catch it. */
@@ -47,7 +47,7 @@ export function listProgramMutants(sources: readonly TheoremLoadArguments[]): Mu
   );
   const mutants = programMutations(program, theorems).map(
     (mutation): ListedMutant => ({
-      shown: showMutation(mutation),
+      shown: describeMutation(mutation),
       isReachedBy: (plan) => mutation.theorems.includes(sources[plan]!.name),
       isDormant: false,
       build: async () => ({ kind: "program", program, mutation }),
@@ -71,7 +71,7 @@ export function listScriptMutants(
   const active = new Set(scriptMutations(scripts, { names: enabled, functions: stepped }, idle).map(keyOf));
   const mutants = scriptMutations(scripts, steps).map(
     (mutation): ListedMutant => ({
-      shown: { ...showMutation(mutation), file: displayPath(mutation.source.file) },
+      shown: { ...describeMutation(mutation), file: displayPath(mutation.source.file) },
       isReachedBy: () => true,
       isDormant: !active.has(keyOf(mutation)),
       build: async () => ({
@@ -100,7 +100,7 @@ export function listClientMutants(plans: readonly PlannedRun[]): MutantList {
     }
   const mutants = [...found.values()].map(
     ({ mutation, plans: reaching }): ListedMutant => ({
-      shown: { ...showMutation(mutation), file: displayPath(mutation.source.file) },
+      shown: { ...describeMutation(mutation), file: displayPath(mutation.source.file) },
       isReachedBy: (plan) => reaching.includes(plan),
       isDormant: false,
       build: async () => ({

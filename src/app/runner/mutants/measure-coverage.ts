@@ -1,7 +1,7 @@
 /** Finds the functions that a model's steps run, by searching a copy of it with probes. */
 
 import type { AnyNode } from "acorn";
-import { addProbes } from "../../../verdicts/mutate/probes.ts";
+import { addCoverageProbes } from "../../../verdicts/mutate/probes.ts";
 import type { ModelScripts } from "./model-scripts.ts";
 import type { MutantTrialSearch } from "./trial.ts";
 import type { MutantTrialFactory, MutantTrialRunner } from "./trial-pool.ts";
@@ -30,7 +30,7 @@ export async function measureCoverage(
   searches: { readonly own: readonly MutantTrialSearch[]; readonly beyond: readonly MutantTrialSearch[] },
   runTrials: MutantTrialRunner,
 ): Promise<FunctionCoverage> {
-  const { texts, functions } = addProbes(files.scripts);
+  const { texts, functions } = addCoverageProbes(files.scripts);
   const newMarks = () => new Uint8Array(new SharedArrayBuffer(functions.length));
   const building = newMarks();
   const own = newMarks();

@@ -13,7 +13,7 @@ import { loadTheorem, type TheoremLoadArguments } from "../../../systems/languag
 import { typeCheckProgram } from "../../../systems/language/types/check.ts";
 import { type Mutation, mutatedText } from "../../../verdicts/mutate/mutation.ts";
 import { COVERAGE_PROBE_GLOBAL } from "../../../verdicts/mutate/probes.ts";
-import { programFiles, restoreSpecifications } from "../../../verdicts/mutate/program-mutations.ts";
+import { programFiles, withUnmutatedSpecifications } from "../../../verdicts/mutate/program-mutations.ts";
 
 /** A target or a changed copy of it, as data that a thread can get. `module` is the URL of a script's bundle. */
 export type ModelVariant =
@@ -85,7 +85,7 @@ function mutatedProgram(program: Program, mutation: Mutation): Program | undefin
   const parsed = parseWithImports(read(program.file), program.file, read);
   if (parsed.errors.length > 0) return undefined;
   // Only the theorems are to notice a mistake.
-  const mutant = restoreSpecifications(program, withoutProofHints(parsed.program));
+  const mutant = withUnmutatedSpecifications(program, withoutProofHints(parsed.program));
   return typeCheckProgram(mutant).errors.length > 0 ? undefined : mutant;
 }
 

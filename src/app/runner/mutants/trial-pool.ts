@@ -7,7 +7,7 @@
 
 import { rmSync } from "node:fs";
 import { runTaskInThread } from "../process/task-thread.ts";
-import type { MutantTrial, TrialLimits, TrialResult } from "./trial.ts";
+import type { MutantTrial, MutantTrialLimits, MutantTrialResult } from "./trial.ts";
 
 /** Builds a trial. The bundle of a script is removed after the trial. */
 export type MutantTrialFactory = () => Promise<MutantTrial>;
@@ -16,19 +16,19 @@ export type MutantTrialFactory = () => Promise<MutantTrial>;
 export type MutantTrialRunner = (
   trials: readonly MutantTrialFactory[],
   what: string,
-) => ReturnType<typeof runTrials>;
+) => ReturnType<typeof runMutantTrials>;
 
 export interface MutantTrialTask {
   readonly trials: readonly MutantTrial[];
-  readonly limits: TrialLimits;
+  readonly limits: MutantTrialLimits;
 }
 
 /** A thread has started, or has the result of its next trial. */
-export interface TrialReply {
-  readonly result?: TrialResult;
+export interface MutantTrialReply {
+  readonly result?: MutantTrialResult;
 }
 
-export interface TrialPoolOptions extends TrialLimits {
+export interface MutantTrialPoolOptions extends MutantTrialLimits {
   readonly workers: number;
   /** Its abort ends the threads at once. */
   readonly signal: AbortSignal;
@@ -42,13 +42,13 @@ const SPARE_SECONDS = 20;
 const MAX_BATCH = 24;
 
 /** The result of each trial; `undefined` for those that the signal has cut off. */
-export async function runTrials(
+export async function runMutantTrials(
   planned: readonly MutantTrialFactory[],
-  { workers, signal, onProgress, maxBytes, stepSeconds }: TrialPoolOptions,
-): Promise<(TrialResult | undefined)[]> {
+  { workers, signal, onProgress, maxBytes, stepSeconds }: MutantTrialPoolOptions,
+): Promise<(MutantTrialResult | undefined)[]> {
   const threads = Math.min(workers, planned.length);
   const limits = { maxBytes: maxBytes / threads, stepSeconds };
-  const results = new Map<number, TrialResult>();
+  const results = new Map<number, MutantTrialResult>();
   let taken = 0;
   const work = async (): Promise<void> => {
     while (!signal.aborted && taken < planned.length) {
@@ -69,12 +69,12 @@ export async function runTrials(
 async function runBatch(
   { trials, limits }: MutantTrialTask,
   signal: AbortSignal,
-  onResult: (result: TrialResult) => void,
+  onResult: (result: MutantTrialResult) => void,
 ): Promise<void> {
   let done = 0;
   while (!signal.aborted && done < trials.length) {
     const ended = new AbortController();
-    const hear = ({ result }: TrialReply): void => {
+    const hear = ({ result }: MutantTrialReply): void => {
       if (result === undefined || ended.signal.aborted) return;
       done++;
       onResult(result);

@@ -34,14 +34,14 @@ export interface MutantTrialSearch {
   readonly limitsOwnSteps: boolean;
 }
 
-export interface TrialLimits {
+export interface MutantTrialLimits {
   readonly maxBytes: number;
   /** How long a script may take for one step. */
   readonly stepSeconds: number;
 }
 
 /** `search` is an index: of the first search that fails, or of one that ended without an answer. An invalid mutant does not compile. */
-export type TrialResult =
+export type MutantTrialResult =
   | { readonly kind: "caught"; readonly search: number; readonly by: string }
   | { readonly kind: "passed"; readonly cutOff: readonly CutOff[] }
   | { readonly kind: "invalid" };
@@ -58,8 +58,8 @@ type Outcome =
 
 export async function tryMutant(
   { variant, searches }: MutantTrial,
-  limits: TrialLimits,
-): Promise<TrialResult> {
+  limits: MutantTrialLimits,
+): Promise<MutantTrialResult> {
   const load = modelVariantLoaderOf(variant);
   if (load === undefined) return { kind: "invalid" };
   try {
@@ -72,8 +72,8 @@ export async function tryMutant(
 async function trySearches(
   load: ModelVariantLoader,
   searches: readonly MutantTrialSearch[],
-  limits: TrialLimits,
-): Promise<TrialResult> {
+  limits: MutantTrialLimits,
+): Promise<MutantTrialResult> {
   const cutOff: CutOff[] = [];
   for (const [i, search] of searches.entries()) {
     const outcome = await outcomeOf(load, search, limits);
@@ -90,7 +90,7 @@ async function trySearches(
 async function outcomeOf(
   load: ModelVariantLoader,
   search: MutantTrialSearch,
-  limits: TrialLimits,
+  limits: MutantTrialLimits,
   seconds = limits.stepSeconds,
 ): Promise<Outcome> {
   const { maxBytes, stepSeconds } = limits;

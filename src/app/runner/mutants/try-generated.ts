@@ -17,13 +17,13 @@ import { executeRunPlan } from "../run/carry-out.ts";
 import { startDeadlineTimer } from "../run/clock.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import { wholeMachineResources } from "../run/run-context.ts";
-import { isTheoremSource } from "../targets/model-digest.ts";
+import { isTheoremLoadArguments } from "../targets/model-digest.ts";
 import {
   judgeMutantAtLargerBounds,
   judgeMutantAtOwnBounds,
+  killingCheckOf,
   type MutantJudgement,
   type MutantSearch,
-  mutantCatchOf,
 } from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
 import {
@@ -37,7 +37,7 @@ import { type FunctionCoverage, measureCoverage, NO_COVERAGE } from "./measure-c
 import { type ModelScripts, readModelScripts } from "./model-scripts.ts";
 import type { MutantGenerationPlan } from "./plan-generation.ts";
 import type { MutantTrialSearch } from "./trial.ts";
-import { type MutantTrialFactory, type MutantTrialRunner, runTrials } from "./trial-pool.ts";
+import { type MutantTrialFactory, type MutantTrialRunner, runMutantTrials } from "./trial-pool.ts";
 
 export interface MutantGenerationSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
   readonly mutantStepSeconds?: number | undefined;
@@ -66,7 +66,7 @@ export async function tryGeneratedMutants(
   const line = settings.display.begin(target);
   const seconds = (): number => (performance.now() - start) / 1000;
   try {
-    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheoremSource);
+    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheoremLoadArguments);
     // In a file that has both, the models of clients are left to a command that names one of them.
     const clients = plans.every(({ instance }) => runsClientCode(instance))
       ? listClientMutants(plans)
@@ -189,7 +189,7 @@ class Trials {
     return {
       beyond: attempts.filter((_, i) => results[i]?.kind !== "caught"),
       failingBeyond: results.flatMap((result, i) =>
-        result?.kind === "caught" ? mutantCatchOf([attempts[i]!], result) : [],
+        result?.kind === "caught" ? killingCheckOf([attempts[i]!], result) : [],
       ),
     };
   }
@@ -235,14 +235,14 @@ class Trials {
     const { workers, signal, mutantStepSeconds: stepSeconds = MUTANT_STEP_SECONDS, limits } = this.#settings;
     const maxBytes = Math.min(limits.maxBytes, workers * MAX_BYTES_PER_WORKER);
     const onProgress = (done: number): void => this.#show(`${done} of ${trials.length} ${what}`);
-    return runTrials(trials, { workers, signal, stepSeconds, maxBytes, onProgress });
+    return runMutantTrials(trials, { workers, signal, stepSeconds, maxBytes, onProgress });
   };
 }
 
 const fixedPartsOfSearch = ({ reference, properties, instance }: PlannedRun) => ({
   reference,
   properties,
-  limitsOwnSteps: isTheoremSource(reference.argument) || runsClientCode(instance),
+  limitsOwnSteps: isTheoremLoadArguments(reference.argument) || runsClientCode(instance),
 });
 
 const searchesOf = (attempts: readonly MutantSearch[]): MutantTrialSearch[] =>

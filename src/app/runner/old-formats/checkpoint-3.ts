@@ -5,7 +5,7 @@ import type { ModelReference } from "../../../modelling/model/load.ts";
 import { displayPath } from "../../../modelling/model/stack.ts";
 import type { SearchIdentity } from "../files/checkpoint-format.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isTheoremSource } from "../targets/model-digest.ts";
+import { isTheoremLoadArguments } from "../targets/model-digest.ts";
 import { explainDigestMismatch, type MigratedCheckpoint } from "./checkpoint-4.ts";
 import { filesOmittedByLegacyDigest, isFirstReleaseDigest, isRestatedTheoremDigest } from "./old-digests.ts";
 import { didReleaseKeepDeadLocals, whyReleasedSearchDiffers } from "./release-1-plan.ts";
@@ -26,7 +26,7 @@ export async function recognizeFormat3Checkpoint(
   if (!(await isFirstReleaseDigest(plan.origin, then.code))) return explainDigestMismatch(plan, then, now);
   if (then.layout !== now.layout) return { identity, doubt: "its states are laid out in another way" };
   const { argument } = plan.origin;
-  const keepsDeadLocals = isTheoremSource(argument) && didReleaseKeepDeadLocals(argument);
+  const keepsDeadLocals = isTheoremLoadArguments(argument) && didReleaseKeepDeadLocals(argument);
   return {
     identity: { ...identity, ...(keepsDeadLocals && { keepsDeadLocals }) },
     doubt: whyReleasedSearchDiffers(plan) ?? (await newerCode(plan.origin, path)),

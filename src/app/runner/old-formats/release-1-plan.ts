@@ -10,7 +10,7 @@ import {
 import { theoremModel } from "../../../systems/language/theorem/theorem-model.ts";
 import { typeCheckProgram } from "../../../systems/language/types/check.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isTheoremSource } from "../targets/model-digest.ts";
+import { isTheoremLoadArguments } from "../targets/model-digest.ts";
 import { mayTheoremDifferFromRelease } from "./release-1-code.ts";
 import { theoremWithDeadLocals } from "./release-1-loops.ts";
 
@@ -18,7 +18,7 @@ import { theoremWithDeadLocals } from "./release-1-loops.ts";
 export function firstReleaseRunPlan(plan: PlannedRun): PlannedRun | undefined {
   const { model, bounds, budgets } = plan.instance;
   const { argument } = plan.reference;
-  if (!isTheoremSource(argument) || argument.over !== undefined) return undefined;
+  if (!isTheoremLoadArguments(argument) || argument.over !== undefined) return undefined;
   if (model.whole === undefined && !didReleaseKeepDeadLocals(argument)) return undefined;
   return {
     ...plan,
@@ -42,7 +42,7 @@ export function releasedModel({ program, name }: TheoremLoadArguments): Model {
 
 /** Why this version cannot repeat the search that the release made of this run. */
 export function whyReleasedSearchDiffers({ origin: { argument }, instance }: PlannedRun): string | undefined {
-  if (!isTheoremSource(argument)) return undefined;
+  if (!isTheoremLoadArguments(argument)) return undefined;
   const { typed } = typeCheckProgram(argument.program);
   if (
     mayTheoremDifferFromRelease(typed, argument.name) ||

@@ -6,7 +6,7 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import type { ModelReference } from "../../../modelling/model/load.ts";
 import type { BoundOrConstantSetting } from "../../../systems/language/syntax/ast.ts";
 import type { PlannedRun } from "../plan/plan.ts";
-import { isTheoremSource } from "../targets/model-digest.ts";
+import { isTheoremLoadArguments } from "../targets/model-digest.ts";
 
 /** For each theorem, its times and their position among what was given. A digest covers both. */
 const RELEASED = new Map([
@@ -34,7 +34,7 @@ const BUNDLED = new URL("../../../../../models/applications", import.meta.url);
 /** The run of the released theorem. Times that the user has chosen stay. */
 export function planWithLegacyTimeBound(plan: PlannedRun): PlannedRun | undefined {
   const { origin, file, instance } = plan;
-  const released = isTheoremSource(origin.argument) ? RELEASED.get(origin.argument.name) : undefined;
+  const released = isTheoremLoadArguments(origin.argument) ? RELEASED.get(origin.argument.name) : undefined;
   if (released === undefined || (plan.proof ?? plan.sweep) !== undefined) return undefined;
   if (file !== undefined && realpathSync(dirname(file)) !== realpathSync(BUNDLED)) return undefined;
   const { model, budgets } = instance;
@@ -51,7 +51,7 @@ export function planWithLegacyTimeBound(plan: PlannedRun): PlannedRun | undefine
 /** A bundled model as the releases knew it. */
 export function modelWithLegacyTimeBound(origin: ModelReference): ModelReference {
   const { argument } = origin;
-  if (!isTheoremSource(argument)) return origin;
+  if (!isTheoremLoadArguments(argument)) return origin;
   const declarations = argument.program.declarations.map((one) => {
     const released = RELEASED.get(one.name.text);
     if (one.kind !== "theorem" || released === undefined) return one;

@@ -4,7 +4,7 @@ import { hasBlackBoxes } from "../../../modelling/model/black-box.ts";
 import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
-import { findIndependence, NoOrder } from "../../../search/explore/order.ts";
+import { NoOrder, observeStepIndependence } from "../../../search/explore/order.ts";
 import { allowedReductionSetup, type ReductionAnalysisRunner, type ReductionSetup } from "./reductions.ts";
 
 /** What else the run does, which some reductions rule out. */
@@ -42,7 +42,7 @@ export function worthwhileReductionSetup(
     return merging;
   const choose = (): ReductionSetup =>
     orderPays(instance, properties, merging)
-      ? { groups: merging.groups, order: findIndependence(instance, properties, merging.groups) }
+      ? { groups: merging.groups, order: observeStepIndependence(instance, properties, merging.groups) }
       : merging;
   return run ? run("what partial order saves", choose) : choose();
 }
@@ -73,7 +73,7 @@ function orderPays(instance: Instance, properties: readonly string[], merging: R
   const statesWith = (reducers: ReductionSetup): number =>
     explore(instance, { ...trial, ...reducers, maxDepth: depth - 1 }).states;
   try {
-    const order = findIndependence(instance, properties, groups, FIRST_OBSERVED);
+    const order = observeStepIndependence(instance, properties, groups, FIRST_OBSERVED);
     return statesWith({ groups, order }) * MIN_SAVING <= statesWith(merging);
   } catch (error) {
     if (error instanceof NoOrder) return false;

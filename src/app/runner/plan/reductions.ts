@@ -4,7 +4,7 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { analyseDeadValues, NoDeadValues } from "../../../search/explore/dead/find-dead-values.ts";
 import type { DeadValueObstacle } from "../../../search/explore/dead/obstacles.ts";
 import type { DeadValues } from "../../../search/explore/dead/rules.ts";
-import { findIndependence, NoOrder } from "../../../search/explore/order.ts";
+import { NoOrder, observeStepIndependence } from "../../../search/explore/order.ts";
 import { findSymmetry, NoSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
 import { findRoles } from "../../../search/explore/reduce/roles.ts";
 import type { IndependenceObservations } from "../../../search/explore/reduce/stubborn.ts";
@@ -57,7 +57,9 @@ const ANALYSES: { readonly [R in Reduction]: Analysis } = {
   order: {
     goal: "how its steps depend on each other",
     refusal: NoOrder,
-    find: (instance, properties, { groups }) => ({ order: findIndependence(instance, properties, groups) }),
+    find: (instance, properties, { groups }) => ({
+      order: observeStepIndependence(instance, properties, groups),
+    }),
   },
 };
 

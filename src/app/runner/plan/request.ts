@@ -6,7 +6,7 @@ import type { SweepRanges } from "../../../verdicts/sweep/summary.ts";
 import { CHECKPOINT_SECONDS, MAX_TIMER_SECONDS, SWEEP_SECONDS } from "./defaults.ts";
 import { parseReductions } from "./reductions.ts";
 import type { CheckSettings } from "./settings.ts";
-import { defaultMemoryLimit, usableWorkers } from "./settings.ts";
+import { defaultMemoryLimit, usableWorkerCount } from "./settings.ts";
 
 /** What to check, and how far. The defaults are those of `muchado check`. */
 export interface CheckOptions<B extends string = string> {
@@ -97,7 +97,7 @@ export function checkSettingsOf(request: CheckRequest): CheckSettings {
     skip: request.skip ?? [],
     reductions: parseReductions(reduce),
     mayReduce: reduce === "auto",
-    workers: usableWorkers(workers),
+    workers: usableWorkerCount(workers),
     canBeBrief: (workers ?? 1) === 1,
     limits: {
       maxStates,

@@ -112,7 +112,7 @@ export function defaultMemoryLimit(): number {
 }
 
 /** The number of workers to use: at most one for each core, since more would only wait, and no more than `ulimit -v` has room for. */
-export function usableWorkers(asked: number | undefined): number {
+export function usableWorkerCount(asked: number | undefined): number {
   const cores = availableCores();
   if (asked !== undefined && asked > cores)
     printRemark(`${asked} workers are asked for and ${cores} cores are available: ${cores} workers are used`);

@@ -6,7 +6,7 @@ import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import { blackBoxOf, unrequestedFaultNames } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { isFreeBound } from "../../../proofs/prove/stages/scope.ts";
+import { isSystemSizeBound } from "../../../proofs/prove/stages/scope.ts";
 import { quoteShellWord } from "../../../reports/text/shell-word.ts";
 import { assignmentsOfSweepPoint, type SweepAxis } from "../../../verdicts/sweep/axes.ts";
 import type { SweepRange, SweepRanges } from "../../../verdicts/sweep/summary.ts";
@@ -79,7 +79,7 @@ function kindOf(instance: Instance, name: string): SweepAxis["kind"] {
 /** A model is built at many bounds to find out. That would start a harness or a compiler for each, so those get a guess. */
 function isSize(instance: Instance, name: string): boolean {
   if (blackBoxOf(instance)) return name === "nodes";
-  if (foreignCodeDigestsIn(instance.root).length === 0) return isFreeBound(instance, name);
+  if (foreignCodeDigestsIn(instance.root).length === 0) return isSystemSizeBound(instance, name);
   const { isFree, min } = instance.model.bounds[name]!;
   return isFree ?? min > 0;
 }

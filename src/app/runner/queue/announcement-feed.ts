@@ -1,7 +1,7 @@
 /** A worker's list of the simulations, searches and sweeps that are announced at a server. */
 
 import { once } from "node:events";
-import { ANNOUNCEMENT_CHANNEL, type Announcement, readAnnouncement } from "./announcement.ts";
+import { ANNOUNCEMENT_CHANNEL, type DistributedRunAnnouncement, readAnnouncement } from "./announcement.ts";
 import type { QueueServer } from "./server.ts";
 
 const POLL_MILLISECONDS = 1000;
@@ -9,7 +9,7 @@ const POLL_MILLISECONDS = 1000;
 const MAX_SILENT_POLLS = 10;
 
 interface Notice {
-  readonly announcement: Announcement;
+  readonly announcement: DistributedRunAnnouncement;
   /** Polls since its last announcement. Elapsed time would mislead: this process may have been too busy to receive. */
   silentPolls: number;
   isTaken: boolean;
@@ -29,7 +29,7 @@ export class AnnouncementFeed {
   }
 
   /** Waits for the oldest run that it has not returned yet; `undefined` once `signal` is aborted. */
-  async next(signal: AbortSignal): Promise<Announcement | undefined> {
+  async next(signal: AbortSignal): Promise<DistributedRunAnnouncement | undefined> {
     while (!signal.aborted) {
       const notice = [...this.#notices.values()].find(({ isTaken }) => !isTaken);
       if (notice !== undefined) {

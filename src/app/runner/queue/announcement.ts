@@ -65,9 +65,11 @@ export interface SweepAnnouncement extends PortableRunDescription {
   readonly isSweep: true;
 }
 
-export type Announcement = SimulationAnnouncement | SearchAnnouncement | SweepAnnouncement;
+export type DistributedRunAnnouncement = SimulationAnnouncement | SearchAnnouncement | SweepAnnouncement;
 
-export function announcementKind(announcement: Announcement): "search" | "simulation" | "sweep" {
+export function announcementKind(
+  announcement: DistributedRunAnnouncement,
+): "search" | "simulation" | "sweep" {
   if ("isSweep" in announcement) return "sweep";
   return "partitions" in announcement ? "search" : "simulation";
 }
@@ -77,7 +79,7 @@ const ANNOUNCEMENT_MILLISECONDS = 1000;
 /** The channel on which runs are announced repeatedly while they last, and once when they end. */
 export const ANNOUNCEMENT_CHANNEL = "simulations";
 /** The channel on which workers say why they refuse a run. */
-export const refusalChannel = (id: string): string => `refusals:${id}`;
+export const workerRefusalChannel = (id: string): string => `refusals:${id}`;
 
 export const DATABASE_MISMATCH_MESSAGE =
   "the worker uses another database of the server: give both the same --queue";
@@ -90,10 +92,10 @@ interface Refusal {
 /** Announces a run until `over` is aborted, and passes on to the user why workers refuse it. */
 export async function announceRunPeriodically(
   server: QueueServer,
-  announcement: Announcement,
+  announcement: DistributedRunAnnouncement,
   over: AbortSignal,
 ): Promise<void> {
-  const refusals = refusalChannel(announcement.id);
+  const refusals = workerRefusalChannel(announcement.id);
   await server.listen(refusals, (message) => {
     const { worker, why } = message as Refusal;
     printRemark(escapeUnprintable(`${worker} takes no part in this: ${why}`));
@@ -146,7 +148,7 @@ const counts = { type: "object", additionalProperties: { type: "integer" } };
 const texts = { type: "array", items: { type: "string" } };
 const ajv = new Ajv2020({ strictRequired: false });
 /** Validates the fields that announcements of all versions have. */
-const isAnnouncement = ajv.compile<Announcement>({
+const isAnnouncement = ajv.compile<DistributedRunAnnouncement>({
   type: "object",
   required: ["id", "version", "target"],
   properties: {
@@ -155,7 +157,7 @@ const isAnnouncement = ajv.compile<Announcement>({
     target: { type: "string" },
   },
 });
-const isWhole = ajv.compile<Announcement>({
+const isWhole = ajv.compile<DistributedRunAnnouncement>({
   type: "object",
   required: ["digest", "bounds", "faults", "properties", "stepSeconds"],
   anyOf: [
@@ -197,7 +199,9 @@ const isWhole = ajv.compile<Announcement>({
 });
 
 /** Parses a message on the channel {@link ANNOUNCEMENT_CHANNEL}; `undefined` for an unknown one. */
-export function readAnnouncement(message: unknown): Announcement | { readonly over: string } | undefined {
+export function readAnnouncement(
+  message: unknown,
+): DistributedRunAnnouncement | { readonly over: string } | undefined {
   if (isAnnouncement(message)) return message;
   const { over } = Object(message) as { readonly over?: unknown };
   return typeof over === "string" ? { over } : undefined;
@@ -205,7 +209,7 @@ export function readAnnouncement(message: unknown): Announcement | { readonly ov
 
 /** Plans an announced run from this machine's files.  @throws UsageError if the model is missing or differs */
 export async function planAnnouncedRun(
-  announcement: Announcement,
+  announcement: DistributedRunAnnouncement,
   loadCatalog: LoadCatalog,
 ): Promise<PlannedRun> {
   const { version, target: name, digest, bounds, faults, properties, stepSeconds } = announcement;

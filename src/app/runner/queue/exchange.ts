@@ -13,7 +13,7 @@ import type {
   CoordinatorLink,
   PartitionLink,
   ReceivedPartitionReport,
-  StatesMessage,
+  StateBatchMessage,
 } from "../../../search/distribute/messages.ts";
 import { UsageError } from "../process/usage-error.ts";
 import { DATABASE_MISMATCH_MESSAGE } from "./announcement.ts";
@@ -109,7 +109,7 @@ export class RedisExchange {
     const link: PartitionLink = {
       receive: async () => {
         for (;;) {
-          const message = await this.#receive<CoordinatorCommand | StatesMessage>(index);
+          const message = await this.#receive<CoordinatorCommand | StateBatchMessage>(index);
           if (!isStopping || message.kind !== "piece") return message;
         }
       },

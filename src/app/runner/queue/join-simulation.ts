@@ -2,7 +2,7 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import type { IdleThreads } from "../../../search/simulate/idle-threads.ts";
+import type { IdleSimulationThreads } from "../../../search/simulate/idle-threads.ts";
 import { simulateParallel } from "../../../search/simulate/simulate.ts";
 import { type RunRange, runRangeReportOf } from "../../../search/simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
@@ -15,7 +15,7 @@ const WORKING_MILLISECONDS = 1000;
 
 export interface JoinSimulationOptions {
   readonly by: WorkerIdentity;
-  readonly idleThreads: IdleThreads;
+  readonly idleThreads: IdleSimulationThreads;
   /** Aborting it makes this process leave. Others take over its unfinished batches. */
   readonly signal: AbortSignal;
   /** Called after each batch, with its runs. */

@@ -5,7 +5,7 @@
 
 import { randomUUID } from "node:crypto";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
-import { IdleThreads } from "../../../search/simulate/idle-threads.ts";
+import { IdleSimulationThreads } from "../../../search/simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
 import type { SimulationTotal } from "../../../search/simulate/tally.ts";
@@ -46,7 +46,7 @@ async function shareOut(
   server: QueueServer,
   sharing: DistributedSimulationOptions,
 ): Promise<DistributedSimulationResult> {
-  const idleThreads = new IdleThreads();
+  const idleThreads = new IdleSimulationThreads();
   try {
     const list = new SimulationBatchQueue(server, announcement.id);
     const jobs = new SimulationBatches(list, options, plan.instance.transitions.length);
@@ -61,7 +61,7 @@ async function shareOut(
 interface Gathering {
   readonly list: SimulationBatchQueue;
   readonly jobs: SimulationBatches;
-  readonly idleThreads: IdleThreads;
+  readonly idleThreads: IdleSimulationThreads;
   readonly server: QueueServer;
   readonly threads: number;
 }
@@ -103,7 +103,7 @@ type Again = (run: number) => Promise<SimulationResult>;
 function runAgain(
   { instance, reference, properties }: PlannedRun,
   { seed, strategy, steps, stepSeconds }: SimulationAnnouncement,
-  idleThreads: IdleThreads,
+  idleThreads: IdleSimulationThreads,
   signal: AbortSignal,
 ): Again {
   const options = { properties, seed, strategy, steps, stepSeconds, reference, idleThreads, workers: 1 };

@@ -3,12 +3,12 @@
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { countWithNoun } from "../../../reports/text/figures.ts";
 import { escapeUnprintable } from "../../../reports/text/printable.ts";
-import { IdleThreads } from "../../../search/simulate/idle-threads.ts";
+import { IdleSimulationThreads } from "../../../search/simulate/idle-threads.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { printRemark } from "../process/notices.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type {
-  Announcement,
+  DistributedRunAnnouncement,
   SearchAnnouncement,
   SimulationAnnouncement,
   SweepAnnouncement,
@@ -17,7 +17,7 @@ import {
   announcementKind,
   DATABASE_MISMATCH_MESSAGE,
   planAnnouncedRun,
-  refusalChannel,
+  workerRefusalChannel,
 } from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
 import type { WorkerIdentity } from "./batch-list.ts";
@@ -79,7 +79,7 @@ async function simulate(
   if (database !== server.database) return refuse(announcement, DATABASE_MISMATCH_MESSAGE, server, by);
   tell(`takes part in the simulation of ${target} with seed ${seed}`);
   const signal = AbortSignal.any([ending, over]);
-  const idleThreads = new IdleThreads();
+  const idleThreads = new IdleSimulationThreads();
   let done = 0;
   const onDone = (runs: number): void => {
     done += runs;
@@ -115,7 +115,7 @@ async function search(
 }
 
 function refuse(
-  announcement: Announcement,
+  announcement: DistributedRunAnnouncement,
   why: string,
   server: QueueServer,
   { name }: WorkerIdentity,
@@ -125,12 +125,12 @@ function refuse(
       `takes no part in the ${announcementKind(announcement)} of ${announcement.target}: ${why}`,
     ),
   );
-  server.say(refusalChannel(announcement.id), { worker: name, why });
+  server.say(workerRefusalChannel(announcement.id), { worker: name, why });
 }
 
 /** Plans an announced run. If this machine cannot run the same one, tells the user and the coordinator why. */
 async function planOrRefuse(
-  announcement: Announcement,
+  announcement: DistributedRunAnnouncement,
   loadCatalog: LoadCatalog,
   server: QueueServer,
   by: WorkerIdentity,

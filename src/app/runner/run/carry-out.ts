@@ -34,7 +34,7 @@ import type { RunResources, RunSettings } from "./run-context.ts";
 import { RunContext } from "./run-context.ts";
 import { searchWithEngines } from "./search.ts";
 import { applyCheckExpectations } from "./settle-known.ts";
-import { needsViolationTriage, runTriageStage } from "./sort-stage.ts";
+import { needsViolationTriage, runViolationTriageStage } from "./sort-stage.ts";
 import { reasonToDropSymmetry, withoutSymmetry } from "./symmetry-doubts.ts";
 import { ensureProofField, runResultFromError } from "./unfinished-runs.ts";
 
@@ -97,7 +97,7 @@ async function judgeSearch(
   if (context.plan.proof) return { run };
   const doubt = reasonToDropSymmetry(context, found, traces);
   if (doubt !== undefined) return { run, doubt };
-  return { run: await runTriageStage(context, found, await concludeFiles(context, found, run)) };
+  return { run: await runViolationTriageStage(context, found, await concludeFiles(context, found, run)) };
 }
 
 /**

@@ -1,6 +1,9 @@
 /** Runs the work for a model in hand in slices, so that the caller's event loop goes on: a test runner gives up on a silent thread. */
 
-import { realNow, SEARCH_SLICE_MILLISECONDS } from "../../../search/explore/breadth-first/time-slices.ts";
+import {
+  monotonicMilliseconds,
+  SEARCH_SLICE_MILLISECONDS,
+} from "../../../search/explore/breadth-first/time-slices.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import type { CheckLimits } from "../plan/settings.ts";
 import { yieldToEventLoop } from "../process/event-loop.ts";
@@ -21,8 +24,8 @@ export async function finishInTimeSlices<T>(
 
 /** Does the work for one slice of time, or to its end. */
 export function runOneTimeSlice<T>(work: Interruptible<T>): ReturnType<Interruptible<T>["next"]> {
-  const end = realNow() + SEARCH_SLICE_MILLISECONDS;
+  const end = monotonicMilliseconds() + SEARCH_SLICE_MILLISECONDS;
   let next = work.next();
-  while (!next.done && realNow() < end) next = work.next();
+  while (!next.done && monotonicMilliseconds() < end) next = work.next();
   return next;
 }

@@ -1,7 +1,7 @@
 /** The stages of a proof that follow its search. */
 
 import { setMaxListeners } from "node:events";
-import { assumptionFields, assumptionText } from "../../../base/explanations/assumptions.ts";
+import { assumptionText, runAssumptionFields } from "../../../base/explanations/assumptions.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { Difference } from "../../../proofs/prove/check/translation.ts";
 import { Misreading } from "../../../proofs/prove/programs/comparison.ts";
@@ -54,7 +54,7 @@ export async function proveByInduction(
   const queries = new SolverQueryRunner(solver, { threads: settings.workers, memory, signal });
   const counts = Object.entries({ ...search.coverage.actions, ...search.coverage.faults });
   const seen = counts.flatMap(([name, count]) => (count > 0 ? [name] : []));
-  const pace = createProofPace(context, signal);
+  const pace = createInterruptibleProofRunner(context, signal);
   const prover = theorem
     ? new ProgramProver({
         theorem,
@@ -89,7 +89,7 @@ export async function proveByInduction(
       ...(prover instanceof Prover ? ofModel(prover, plan.instance) : ofProgram(prover, search, proof)),
       ...(queries.hasLackedMemory && proof.verdict !== "proved" && { warnings: withLack(search.warnings) }),
       ...(proof.verdict === "proved" &&
-        assumptionFields([
+        runAssumptionFields([
           ...prover.assumptions,
           ...(reference === undefined && !theorem ? [assumptionText("stateless-model")] : []),
         ])),
@@ -130,7 +130,10 @@ const ofModel = ({ neverEnabled }: Prover, { transitions }: Instance): Partial<R
     .map(({ name, budget }) => vacuityMessages[budget === undefined ? "action" : "fault"](name)),
 });
 
-export const createProofPace = ({ deadline }: RunContext, signal: AbortSignal): InterruptibleRunner =>
+export const createInterruptibleProofRunner = (
+  { deadline }: RunContext,
+  signal: AbortSignal,
+): InterruptibleRunner =>
   new InterruptibleRunner(signal, () => performance.now() > deadline || hasPendingSignal());
 
 const withLack = (warnings: Run["warnings"] = []): string[] => [

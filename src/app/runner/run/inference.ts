@@ -10,8 +10,8 @@ import {
   type InferredInvariant,
   InvariantInference,
 } from "../../../proofs/infer/infer.ts";
-import { modelWithConjuncts, referenceWithConjuncts } from "../../../proofs/infer/invariant-code.ts";
-import { traceToSample } from "../../../proofs/infer/samples.ts";
+import { modelReferenceWithConjuncts, modelWithConjuncts } from "../../../proofs/infer/invariant-code.ts";
+import { traceLeadingToSample } from "../../../proofs/infer/samples.ts";
 import type { StateSample } from "../../../proofs/infer/separate/sizes.ts";
 import type { SolverFactory } from "../../../proofs/prove/solver/solver.ts";
 import type { InterruptibleRunner } from "../../../proofs/prove/stages/pace.ts";
@@ -24,7 +24,7 @@ import { describePath } from "../../../verdicts/trace/describe-path.ts";
 import type { Trace } from "../../../verdicts/trace/trace.ts";
 import { extensionOf } from "../files/extension.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
-import { concludeFromProof, createProofPace } from "./induction.ts";
+import { concludeFromProof, createInterruptibleProofRunner } from "./induction.ts";
 import type { RunContext } from "./run-context.ts";
 
 /** How often inference begins again, after an answer of the prover. */
@@ -49,7 +49,7 @@ export async function addGuessedConjunct(run: Run, context: RunContext): Promise
   const { plan, ending } = context;
   if (isTooLarge(run, plan)) return run;
   try {
-    const guess = await createProofPace(context, ending).run(() =>
+    const guess = await createInterruptibleProofRunner(context, ending).run(() =>
       guessConjunct(plan.instance, run.proof!, isTyped(plan)),
     );
     return { ...run, proof: { ...run.proof!, ...(guess && { guess }) }, seconds: context.seconds };
@@ -112,7 +112,7 @@ class Rounds {
     this.#failed = failed;
     this.#context = context;
     this.#prove = prove;
-    this.#pace = createProofPace(context, context.ending);
+    this.#pace = createInterruptibleProofRunner(context, context.ending);
   }
 
   async run(): Promise<Run> {
@@ -195,7 +195,7 @@ class Rounds {
     samples: number,
   ): Run {
     const { instance } = sample.size;
-    const path = traceToSample(sample);
+    const path = traceLeadingToSample(sample);
     const trace = describePath(instance, path, property);
     const counterexample = {
       obligation: "",
@@ -263,7 +263,7 @@ function planWith(plan: RunPlan, { addition }: InferredInvariant, { isHasty = fa
   return {
     ...plan,
     instance,
-    ...(plan.reference && { reference: referenceWithConjuncts(plan.reference, addition) }),
+    ...(plan.reference && { reference: modelReferenceWithConjuncts(plan.reference, addition) }),
     properties: chosenProperties(instance, [...properties, ...instance.conjuncts]),
     proof: {
       ...proof,

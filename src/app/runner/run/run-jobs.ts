@@ -1,6 +1,6 @@
 /** Runs the jobs of a check or a simulation, writes their files, and sums up their results. */
 
-import { composableRunOf, composedTheorems } from "../../../verdicts/judge/compose.ts";
+import { composedTheorems, runWithCompositionRole } from "../../../verdicts/judge/compose.ts";
 import type { ResultsDocument } from "../../../verdicts/judge/document.ts";
 import { EXIT_ERROR, EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
@@ -73,7 +73,9 @@ export async function runJobs(
   const unwritten = await files.close();
   const isCut = unbegun.length > 0 || runs.some(({ limit }) => limit === "interrupted");
   const seconds = (performance.now() - start) / 1000;
-  const composed = composedTheorems(runs.map((run, i) => composableRunOf(jobs[i]!.plan.instance, run)));
+  const composed = composedTheorems(
+    runs.map((run, i) => runWithCompositionRole(jobs[i]!.plan.instance, run)),
+  );
   const document = {
     ...documentOf([...runs, ...unbegun], settings, signal.aborted && isCut),
     ...(composed.length > 0 && { composed }),

@@ -2,7 +2,7 @@
 
 import type { BlackBoxNodes } from "../../../modelling/model/black-box.ts";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
-import { type FinishedSearch, noteEarlierAttempt } from "../../../search/explore/explore.ts";
+import { type FinishedSearch, withEarlierAttemptStateCount } from "../../../search/explore/explore.ts";
 import { Interrupted, type Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import type { RunContext } from "./run-context.ts";
 
@@ -19,7 +19,7 @@ export async function searchBlackBoxNodes(
   let earlierStates = 0;
   for (let isRepeated = false; ; isRepeated = true) {
     const { instance, exploration } = await search(isRepeated);
-    const found = { instance, exploration: noteEarlierAttempt(exploration, earlierStates) };
+    const found = { instance, exploration: withEarlierAttemptStateCount(exploration, earlierStates) };
     earlierStates = Math.max(exploration.states, found.exploration.earlierStates ?? 0);
     // Dropping a message is the same as losing it, so a violation stands without verification. Only a search that claims to have seen all
     // runs, or all up to some depth, must verify its drops.

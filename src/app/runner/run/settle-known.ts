@@ -7,8 +7,8 @@ import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts"
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { propertyResultAfterTriage } from "../../../verdicts/judge/sort-violations.ts";
 import { missingViolationMessage } from "../../../verdicts/judge/vacuity.ts";
-import { signatureHasName, subsumesBounds, type Violation } from "../../../verdicts/judge/violations.ts";
-import { isBareSignature, matchesAnySignature } from "../../../verdicts/triage/signature.ts";
+import { subsumesBounds, type Violation, violationMatchesName } from "../../../verdicts/judge/violations.ts";
+import { isPropertyOnlySignature, matchesAnySignature } from "../../../verdicts/triage/signature.ts";
 import type { KnownViolationsPlan } from "../plan/known-plan.ts";
 import {
   isSignatureOutdated,
@@ -32,7 +32,7 @@ function mayHide(instance: Instance, { violations = [] }: Run, entry: KnownViola
   // A check finds only one violation of a liveness property.
   if (propertiesNamed(instance, [property]).some(([, one]) => isLivenessProperty(one))) return true;
   return (
-    met.filter((one) => one.property === property).every(isBareSignature) ||
+    met.filter((one) => one.property === property).every(isPropertyOnlySignature) ||
     met.some((one) => entry.unchecked?.includes(one.property))
   );
 }
@@ -113,7 +113,7 @@ function againstNames(run: Run, names: readonly string[] = []): Run {
   if (names.length === 0 || verdict !== "violated") return run;
   if (violations.some(({ isKnown }) => !isKnown)) return { ...run, expected: "holds" };
   const lacking = names.filter(
-    (name) => !violations.some(({ signature }) => signatureHasName(signature, name)),
+    (name) => !violations.some(({ signature }) => violationMatchesName(signature, name)),
   );
   return limit === null
     ? { ...run, vacuous: [...run.vacuous, ...lacking.map(missingViolationMessage)] }

@@ -12,7 +12,11 @@ export const needsViolationTriage = ({ plan, settings }: RunContext): boolean =>
   plan.known !== undefined || settings.limits.pastViolations === true;
 
 /** Like the building of traces, it may go on for a while after the time limit. */
-export async function runTriageStage(context: RunContext, found: FinishedSearch, run: Run): Promise<Run> {
+export async function runViolationTriageStage(
+  context: RunContext,
+  found: FinishedSearch,
+  run: Run,
+): Promise<Run> {
   if (!needsViolationTriage(context) || run.verdict !== "violated" || run.failure !== null) return run;
   const { plan, settings, resources, ending } = context;
   const progress = { states: 0 };

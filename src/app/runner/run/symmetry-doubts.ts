@@ -1,7 +1,7 @@
 /** Decides when a search with symmetry cannot be trusted, and what to search with instead. */
 
 import type { FinishedSearch } from "../../../search/explore/explore.ts";
-import type { JudgedProperties } from "../../../verdicts/judge/judge-properties.ts";
+import type { PropertyResultsWithFailure } from "../../../verdicts/judge/judge-properties.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
 import type { ReductionSetup } from "../plan/reductions.ts";
 import { allowedReductionSetup, EMPTY_REDUCTION_SETUP } from "../plan/reductions.ts";
@@ -14,7 +14,7 @@ import type { RunContext } from "./run-context.ts";
 export function reasonToDropSymmetry(
   { plan, settings, ending }: RunContext,
   { exploration: { groups, fault } }: FinishedSearch,
-  { hasDisagreed, failure }: JudgedProperties,
+  { hasDisagreed, failure }: PropertyResultsWithFailure,
 ): string | undefined {
   if (groups.length === 0 || settings.checkpoints !== undefined) return undefined;
   if (fault?.asymmetry !== undefined) return `some ids are not interchangeable, since ${fault.asymmetry}`;

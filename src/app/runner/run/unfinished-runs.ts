@@ -1,7 +1,7 @@
 /** The results of runs that did not get through their stages. */
 
 import { TimedOut } from "../../../search/explore/steps/within-time.ts";
-import { runEndedByError, unbegunRun } from "../../../verdicts/judge/broken-run.ts";
+import { runEndedByError, runStoppedBeforeSearch } from "../../../verdicts/judge/broken-run.ts";
 import { blankProof } from "../../../verdicts/judge/proof.ts";
 import type { Run, SearchLimitKind } from "../../../verdicts/judge/run.ts";
 import type { RunPlan } from "../plan/plan-model.ts";
@@ -27,7 +27,7 @@ export function runResultFromError(error: unknown, context: RunContext): Run {
 export function unstartedRunResult(plan: RunPlan, limit: SearchLimitKind, workers: number): Run {
   const { instance, target, repeat, properties } = plan;
   return ensureProofField(
-    unbegunRun(instance, limit, { target, repeat, properties, workers, seconds: 0 }),
+    runStoppedBeforeSearch(instance, limit, { target, repeat, properties, workers, seconds: 0 }),
     plan,
   );
 }

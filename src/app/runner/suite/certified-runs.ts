@@ -7,7 +7,7 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join, sep } from "node:path";
 import { fileURLToPath } from "node:url";
-import { assumptionFields } from "../../../base/explanations/assumptions.ts";
+import { runAssumptionFields } from "../../../base/explanations/assumptions.ts";
 import { engineModuleUrls } from "../../../modelling/model/bundling/engine-modules.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import { witnessNamesOf } from "../../../modelling/model/property.ts";
@@ -18,7 +18,11 @@ import {
   certifiedProofSettings,
 } from "../../../verdicts/gate/certificate.ts";
 import type { GateRequirements } from "../../../verdicts/gate/gates.ts";
-import { blankRun, keepTheoremIfFullyChecked, warnOfSmallBounds } from "../../../verdicts/judge/blank-run.ts";
+import {
+  blankRunResult,
+  keepTheoremIfFullyChecked,
+  warnOfSmallBounds,
+} from "../../../verdicts/judge/blank-run.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -39,7 +43,13 @@ export const canSealCertificate = ({ absent = [] }: GateRequirements): boolean =
 export function runFromCertificate(plan: PlannedRun, certificate: Certificate): Run {
   const { instance, target, repeat, properties } = plan;
   const { reductions, states, transitions, depth, exact, collisionProbability, coverage } = certificate;
-  const blank = blankRun(instance, { target, repeat, properties, workers: certificate.workers, seconds: 0 });
+  const blank = blankRunResult(instance, {
+    target,
+    repeat,
+    properties,
+    workers: certificate.workers,
+    seconds: 0,
+  });
   const kinds = new Map(instance.properties.map(([name, { kind }]) => [name, kind]));
   const run: Run = {
     ...blank,
@@ -58,7 +68,7 @@ export function runFromCertificate(plan: PlannedRun, certificate: Certificate): 
       why: null,
       trace: null,
     })),
-    ...assumptionFields(certificate.assumptions ?? []),
+    ...runAssumptionFields(certificate.assumptions ?? []),
     isRecalled: true,
   };
   return keepTheoremIfFullyChecked(warnOfSmallBounds(run, instance), instance, properties);

@@ -1,7 +1,7 @@
 /** Plans what an entry of the configuration expects: a verdict, and perhaps certain violations. */
 
 import type { ConfiguredRun } from "../../../verdicts/gate/config.ts";
-import { propertyOfId } from "../../../verdicts/triage/signature.ts";
+import { propertyOfViolationId } from "../../../verdicts/triage/signature.ts";
 import { type PlannedRun, planRun, type RunOptions } from "../plan/plan.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { CheckTarget } from "../targets/targets.ts";
@@ -20,7 +20,9 @@ export function planExpectedViolations(
   const plan = planRun(target, { ...options, limits, expected: "holds" });
   const names = [violation].flat();
   const { properties } = plan;
-  const stray = names.find((name) => !properties.includes(name) && !properties.includes(propertyOfId(name)));
+  const stray = names.find(
+    (name) => !properties.includes(name) && !properties.includes(propertyOfViolationId(name)),
+  );
   if (stray !== undefined)
     throw new UsageError(
       `the violation ${JSON.stringify(stray)} is neither an id that \`muchado check --all\` prints, nor one of the properties ${properties.join(", ")}`,

@@ -3,7 +3,7 @@
 import type { RunLocationsAndTraces } from "../../../reports/pipeline/pipeline-report.ts";
 import { resultUnlessAborted } from "../../../search/explore/paths/interruptible.ts";
 import type { Certificate } from "../../../verdicts/gate/certificate.ts";
-import { certify } from "../../../verdicts/gate/certificate.ts";
+import { certificateOfRun } from "../../../verdicts/gate/certificate.ts";
 import type { GateFailure } from "../../../verdicts/gate/gates.ts";
 import { applyQualityGates } from "../../../verdicts/gate/gates.ts";
 import {
@@ -11,8 +11,8 @@ import {
   mutationTestExitCode,
   mutationTestFailures,
 } from "../../../verdicts/gate/generated-mutants.ts";
-import type { TriedMutant } from "../../../verdicts/gate/mutants.ts";
-import { unexpectedResults } from "../../../verdicts/gate/mutants.ts";
+import type { MutantWithRuns } from "../../../verdicts/gate/mutants.ts";
+import { unexpectedMutantRunMessages } from "../../../verdicts/gate/mutants.ts";
 import type { SuiteOutcome } from "../../../verdicts/gate/outcome.ts";
 import { outcomeExitCode, outcomeVerdict, runsIncludingMutants } from "../../../verdicts/gate/outcome.ts";
 import { traceDocumentOfFinding } from "../../../verdicts/judge/document-finding.ts";
@@ -90,14 +90,16 @@ export async function runSuite(
       traces: [],
     });
   }
-  const mutants: TriedMutant[] = [];
+  const mutants: MutantWithRuns[] = [];
   for (const { mutant, plans } of suite.mutants) {
     const runs = [];
     for (const { at } of plans) runs.push({ at, run: await next() });
-    const tried: TriedMutant = { mutant, runs };
+    const tried: MutantWithRuns = { mutant, runs };
     mutants.push(tried);
     failures.push(
-      ...unexpectedResults(tried).map((message): GateFailure => ({ gate: "mutants", run: null, message })),
+      ...unexpectedMutantRunMessages(tried).map(
+        (message): GateFailure => ({ gate: "mutants", run: null, message }),
+      ),
     );
     listener.onMutant(tried);
   }
@@ -174,7 +176,7 @@ async function gateSearch(
     const bare =
       digest === undefined
         ? undefined
-        : certify(run, { target: certifiedAs, digest, tool: readToolVersion() });
+        : certificateOfRun(run, { target: certifiedAs, digest, tool: readToolVersion() });
     const certificate = bare && canSealCertificate(demands) ? sealCertificate(bare) : bare;
     if (certificate === undefined || run.verdict !== "holds") return { run, failures, certificate };
     const { written, message } = reconcileCertificate(plan, certificate, settings, failures.length === 0);

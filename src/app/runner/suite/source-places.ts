@@ -6,7 +6,7 @@ import { fileURLToPath } from "node:url";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
 import type { FileLocation } from "../../../reports/pipeline/pipeline-report.ts";
-import { inspectV8Function, scriptAt } from "../../../search/explore/calls/own-inspector.ts";
+import { inspectV8Function, scriptContainingFunction } from "../../../search/explore/calls/own-inspector.ts";
 import { originalSourcePosition } from "../../../search/explore/calls/source-position.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 
@@ -34,7 +34,7 @@ export function actionSourceLocations({ model, bounds }: Instance): {
 
 function placeOf(body: object): FileLocation | undefined {
   const { start } = inspectV8Function(body);
-  const script = scriptAt(start);
+  const script = scriptContainingFunction(start);
   if (start === undefined || script === undefined || isEngineFile(script.file)) return undefined;
   const at = script.sourceOf(start.lineNumber, start.columnNumber);
   const file = at && isAbsolute(at.file) && pathFromRepositoryRoot(at.file);

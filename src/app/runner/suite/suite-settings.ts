@@ -1,7 +1,7 @@
 /** The settings of a suite's run, and how a caller follows it. */
 
 import type { MutationTestResult } from "../../../verdicts/gate/generated-mutants.ts";
-import type { TriedMutant } from "../../../verdicts/gate/mutants.ts";
+import type { MutantWithRuns } from "../../../verdicts/gate/mutants.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import type { ProgressDisplay } from "../run/progress.ts";
 import type { CertificateFolder } from "./certificate-folder.ts";
@@ -27,7 +27,7 @@ export interface SuiteListener {
   /** Aborted by an interrupt. */
   readonly signal: AbortSignal;
   onRun(run: Run): void;
-  onMutant(tried: TriedMutant): void;
+  onMutant(tried: MutantWithRuns): void;
   onGenerated(generated: MutationTestResult): void;
 }
 

@@ -6,9 +6,9 @@ import type { KnownViolation } from "../../../verdicts/gate/known-violations.ts"
 import type { PropertyResult, Run } from "../../../verdicts/judge/run.ts";
 import type { ToleratedViolations, Violation } from "../../../verdicts/judge/violations.ts";
 import type { SweepAxis } from "../../../verdicts/sweep/axes.ts";
-import type { NeededActions } from "../../../verdicts/sweep/turn.ts";
+import type { ActionsNeededByViolation } from "../../../verdicts/sweep/turn.ts";
 import {
-  isBareSignature,
+  isPropertyOnlySignature,
   matchesAnySignature,
   NO_TRAP,
   type ViolationSignature,
@@ -60,7 +60,7 @@ export class SweepFindings {
   }
 
   /** What the violations need whose properties are costly, or are optional and so lacking in this instance. */
-  costlyIn({ properties }: Instance): NeededActions[] {
+  costlyIn({ properties }: Instance): ActionsNeededByViolation[] {
     const cheap = properties.flatMap(([name, property]) => (isCostlyInvariant(property) ? [] : name));
     return this.unsuspected.flatMap(({ property, needs }) =>
       needs && !cheap.includes(property) ? [needs] : [],
@@ -122,9 +122,9 @@ export class SweepFindings {
   settle(result: Run, axes: readonly SweepAxis[]): Run {
     if (this.passing === undefined) return result;
     const all = [...this.#met.values()];
-    const told = all.flatMap(({ signature }) => (isBareSignature(signature) ? [] : signature));
+    const told = all.flatMap(({ signature }) => (isPropertyOnlySignature(signature) ? [] : signature));
     const violations = all.filter(
-      ({ signature }) => !isBareSignature(signature) || !matchesAnySignature(signature, told),
+      ({ signature }) => !isPropertyOnlySignature(signature) || !matchesAnySignature(signature, told),
     );
     const run = { ...result, violations };
     if (this.#known === undefined) return run;

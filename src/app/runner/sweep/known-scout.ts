@@ -12,8 +12,8 @@ import {
   normalizeExceptionText,
   type ViolationSignature,
 } from "../../../verdicts/triage/signature.ts";
-import { prefixesOf } from "../../../verdicts/triage/trail.ts";
-import { type DistinctViolation, Triage } from "../../../verdicts/triage/triage.ts";
+import { trailPrefixesOf } from "../../../verdicts/triage/trail.ts";
+import { type DistinctViolation, DistinctViolationCollector } from "../../../verdicts/triage/triage.ts";
 import type { SweepWorkMeter } from "./slice.ts";
 
 /** A violation that is not known. A check finds it within `steps`, or else finds that it is known after all. */
@@ -24,7 +24,7 @@ export interface CandidateViolation {
 }
 
 export function candidateViolationOf({ signature, trail }: DistinctViolation): CandidateViolation {
-  return { signature, steps: prefixesOf(trail).length - 1, state: trail.state };
+  return { signature, steps: trailPrefixesOf(trail).length - 1, state: trail.state };
 }
 
 /** The first new violation of a search that has gone past its violations; `"cut"` if there was no time or room to sort them all. */
@@ -46,7 +46,7 @@ export function firstNewCandidateViolation(
   if (violations.length === 0) return undefined;
   const isNew = ({ signature }: DistinctViolation): boolean => !matchesAnySignature(signature, known);
   const properties = violations.map(({ property }) => property);
-  const triage = new Triage(instance, properties, known);
+  const triage = new DistinctViolationCollector(instance, properties, known);
   const options = { groups, maxDepth: depthCovered(exploration), maxBytes, isLast: isNew };
   slice.renew();
   const ending = slice.finish(searchViolations(instance, triage, options))?.value;
@@ -56,7 +56,7 @@ export function firstNewCandidateViolation(
 }
 
 /** Whether a random run ends with a known exception. */
-export function isKnownException(
+export function endsInKnownException(
   instance: Instance,
   { property, states }: FoundPath,
   known: readonly ViolationSignature[],

@@ -19,7 +19,7 @@ import type { SuspectedViolation } from "./scout-worker.ts";
 const MIN_WORK = 0.3;
 
 /** The turn of each scout that looks for a suspect again. */
-export const sweepTurnForRetry = (turn: SweepSearchTask, { work }: SuspectedViolation): SweepSearchTask => ({
+export const sweepRetryTask = (turn: SweepSearchTask, { work }: SuspectedViolation): SweepSearchTask => ({
   ...turn,
   work: Math.max(MIN_WORK, 2 * work),
 });
@@ -44,7 +44,7 @@ export class ViolationBoundsShrinker {
   ): Promise<[SweepSearchTask, BudgetUsage | undefined] | undefined> {
     const turn = { ...generous, choice: shrinkBudgetsToUsage(this.#axes, generous.choice, usage) };
     const suspect = await this.#isSuspect(turn);
-    return suspect && [sweepTurnForRetry(turn, suspect), suspect.usage];
+    return suspect && [sweepRetryTask(turn, suspect), suspect.usage];
   }
 
   /** Leaves out the budgets and features that a violation does not need. Each further scout searches as the turn says. */

@@ -10,7 +10,7 @@ import { type MonitorFindings, PropertyMonitor } from "../../../search/simulate/
 import { newThreadBuffers } from "../../../search/simulate/shared.ts";
 import { matchesAnySignature, type ViolationSignature } from "../../../verdicts/triage/signature.ts";
 import type { Trail } from "../../../verdicts/triage/trail.ts";
-import { Triage } from "../../../verdicts/triage/triage.ts";
+import { DistinctViolationCollector } from "../../../verdicts/triage/triage.ts";
 import { type CandidateViolation, candidateViolationOf } from "./known-scout.ts";
 import type { SweepWorkMeter } from "./slice.ts";
 
@@ -89,7 +89,7 @@ type ScoutStep = Pick<NovelStep, "action" | "after"> & { readonly before?: Int32
 
 /** Keeps the runs of a novelty search, so that its violations can be told from the known ones. */
 class Trails {
-  readonly #triage: Triage;
+  readonly #triage: DistinctViolationCollector;
   readonly #known: readonly ViolationSignature[];
   readonly #slice: SweepWorkMeter;
   /** A novelty search takes steps from the very arrays that its earlier steps have led to. */
@@ -101,7 +101,7 @@ class Trails {
     known: readonly ViolationSignature[],
     slice: SweepWorkMeter,
   ) {
-    this.#triage = new Triage(instance, properties, known);
+    this.#triage = new DistinctViolationCollector(instance, properties, known);
     this.#known = known;
     this.#slice = slice;
   }

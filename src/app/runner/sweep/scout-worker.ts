@@ -18,7 +18,7 @@ import type { SweepSearchTask, SweepTaskReport } from "../../../verdicts/sweep/t
 import type { ViolationSignature } from "../../../verdicts/triage/signature.ts";
 import { allowedReductionSetup } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
-import { type CandidateViolation, firstNewCandidateViolation, isKnownException } from "./known-scout.ts";
+import { type CandidateViolation, endsInKnownException, firstNewCandidateViolation } from "./known-scout.ts";
 import { runNoveltySearch } from "./novelty-scout.ts";
 import { SweepWorkMeter, type WorkMeterOptions } from "./slice.ts";
 
@@ -122,7 +122,7 @@ async function runAtRandom(instance: Instance, task: SweepScoutTask): Promise<Ra
     runs += done.runs;
     steps += done.runs + done.taken;
     const isOver = slice.isSpent(steps);
-    if (violation !== undefined && !isKnownException(instance, violation, known)) {
+    if (violation !== undefined && !endsInKnownException(instance, violation, known)) {
       const usage = usageIn(violation.states.at(-1)!);
       return { runs, work: slice.work, violating: { seed, number: violation.run }, usage };
     }

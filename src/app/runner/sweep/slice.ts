@@ -1,6 +1,6 @@
 /** Counts the work of a scout's turn. The same turns count alike on every machine, which times would not. */
 
-import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeCallHooks } from "../../../modelling/model/foreign-code.ts";
 import type { Interruptible } from "../../../search/explore/paths/interruptible.ts";
 import type { SearchMethod, SweepSearchTask } from "../../../verdicts/sweep/turn.ts";
 
@@ -34,7 +34,7 @@ export class SweepWorkMeter {
     this.#limit = work;
     this.#stepWork = STEP_COST_SECONDS_BY_METHOD[method];
     this.#pulse = pulse;
-    foreignCallHooks.onCall = (inputs) => {
+    foreignCodeCallHooks.onCall = (inputs) => {
       this.#otherWork += inputs === 0 ? OF_CALL.shared : OF_CALL.real + inputs * OF_CALL.input;
       if (this.work < this.#limit + MAX_OVERRUN) pulse[0]!++;
     };

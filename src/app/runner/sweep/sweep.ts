@@ -2,13 +2,13 @@
 
 import { randomInt } from "node:crypto";
 import { setTimeout as wait } from "node:timers/promises";
-import { assumptionFields } from "../../../base/explanations/assumptions.ts";
+import { runAssumptionFields } from "../../../base/explanations/assumptions.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { processBrokerAddress } from "../../../base/toolchain/processes/broker.ts";
 import { foreignCodeDigestsIn } from "../../../modelling/model/foreign-code.ts";
 import { runsClientCode } from "../../../modelling/model/generated-parts.ts";
 import { MAX_SEED } from "../../../search/simulate/shared.ts";
-import { blankRun, type Circumstances } from "../../../verdicts/judge/blank-run.ts";
+import { blankRunResult, type Circumstances } from "../../../verdicts/judge/blank-run.ts";
 import { runEndedByError } from "../../../verdicts/judge/broken-run.ts";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import {
@@ -37,7 +37,7 @@ import { type DistributedSweepOptions, LocalSweepScoutPool } from "./scouts.ts";
 import { type SweepResources, SweepSearches } from "./searches.ts";
 import { STEP_COST_SECONDS_BY_METHOD } from "./slice.ts";
 import { sweepSpaceOf } from "./space.ts";
-import { type CheckCost, type ScoutedSweepChoice, SweepTable } from "./table.ts";
+import { type ScoutedSweepChoice, type SweepCheckCostEstimate, SweepTable } from "./table.ts";
 import { type ActiveSweepContext, SweepVerdicts } from "./verdicts.ts";
 
 /** With a longer slice, a model gets a check at once, unless other machines help. That is then as quick as a scout, and quicker with reductions. */
@@ -45,8 +45,8 @@ const MAX_SCOUT_WORK = 4;
 /** The limit of such a check is in states, of which each has about so many steps. */
 const STEPS_PER_STATE = 5;
 /** A library's harness is tested with thousands of further calls. */
-const LIBRARY_CHECK: CheckCost = { fixed: 3, timesScout: 4 };
-const MODEL_CHECK: CheckCost = { fixed: 0.5, timesScout: 1.5 };
+const LIBRARY_CHECK: SweepCheckCostEstimate = { fixed: 3, timesScout: 4 };
+const MODEL_CHECK: SweepCheckCostEstimate = { fixed: 0.5, timesScout: 1.5 };
 /** A model that fails in so many exhaustive searches, and holds in none, is taken to be wrong at all bounds. */
 const MAX_FAILURES = 5;
 const PROGRESS_MILLISECONDS = 200;
@@ -343,7 +343,7 @@ class Sweeper {
     if (worst !== undefined) return { ...worst, sweep };
     const { resources, kept } = this.#means;
     const unsettled = kept?.violations.all.filter(({ property }) => !this.#findings.hasNewOf(property)) ?? [];
-    const blank = blankRun(this.#plan.instance, this.#circumstances());
+    const blank = blankRunResult(this.#plan.instance, this.#circumstances());
     const warnings = [...(blank.warnings ?? []), ...unsettled.map(unresolvedViolationWarning)];
     const assumptions = [...new Set(rows.flatMap((row) => row.assumptions))];
     return {
@@ -352,7 +352,7 @@ class Sweeper {
       ...fixedAxisValues(this.#sweep.axes),
       theorem: null,
       limit: resources.signal.aborted ? "interrupted" : this.#clock.signal.aborted ? "time" : null,
-      ...assumptionFields(assumptions),
+      ...runAssumptionFields(assumptions),
       sweep: { ...sweep, ...(unsettled.length > 0 && { unsettled: unsettled.map(({ repeat }) => repeat) }) },
     };
   }

@@ -10,7 +10,7 @@ export interface SweepRow extends PassedSweepPoint {
 }
 
 /** The work of a choice's check: a fixed part, and a multiple of its scout's. */
-export interface CheckCost {
+export interface SweepCheckCostEstimate {
   readonly fixed: number;
   readonly timesScout: number;
 }
@@ -44,13 +44,13 @@ const SMALL_WORTH = 1 / 100;
 
 export class SweepTable {
   readonly #axes: readonly SweepAxis[];
-  readonly #checkCost: CheckCost;
+  readonly #checkCost: SweepCheckCostEstimate;
   #rows: { readonly choice: SweepPoint; readonly row: SweepRow }[] = [];
   #scouted: ScoutedSweepChoice[] = [];
   /** The guesses for the checks that have begun. */
   #checkedWork = 0;
 
-  constructor(axes: readonly SweepAxis[], checkCost: CheckCost) {
+  constructor(axes: readonly SweepAxis[], checkCost: SweepCheckCostEstimate) {
     this.#checkCost = checkCost;
     this.#axes = axes;
   }

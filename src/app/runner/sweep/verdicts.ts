@@ -20,7 +20,7 @@ import type { PlannedRun, SweepPlan, SweepRunOverrides } from "../plan/plan.ts";
 import type { SweepFindings } from "./findings.ts";
 import type { SweepChoiceResult } from "./kept-results.ts";
 import type { SweepViolationStore, ViolationRecipe } from "./kept-violations.ts";
-import { sweepTurnForRetry, ViolationBoundsShrinker } from "./narrowing.ts";
+import { sweepRetryTask, ViolationBoundsShrinker } from "./narrowing.ts";
 import type { SeededRun, SuspectedViolation } from "./scout-worker.ts";
 import type { SweepCheckLimits, SweepSearches } from "./searches.ts";
 import { STEP_COST_SECONDS_BY_METHOD } from "./slice.ts";
@@ -135,7 +135,7 @@ export class SweepVerdicts {
 
   /** Checks what a scout has found, even if the time runs out meanwhile. */
   ofScout(found: SweepSearchTask, suspect: SuspectedViolation): Promise<SweepChoiceResult> {
-    const turn = sweepTurnForRetry(found, suspect);
+    const turn = sweepRetryTask(found, suspect);
     const { isReduced, usage, lead } = suspect;
     this.#leads.set(turn.choice.join(), lead);
     if (!isReduced) return this.#pending(() => this.#checkSuspect(turn, usage));

@@ -63,14 +63,14 @@ export async function moduleDigest(reference: ModelReference, scheme = CURRENT):
   return sha256(parts.map((part) => `${part.length}:${part}`).join(""));
 }
 
-export const isTheoremSource = (argument: unknown): argument is TheoremLoadArguments =>
+export const isTheoremLoadArguments = (argument: unknown): argument is TheoremLoadArguments =>
   typeof argument === "object" && argument !== null && "program" in argument;
 
 /** Makes a module's argument independent of paths: references to other modules become their digests. */
 async function portable(argument: unknown, scheme: DigestScheme): Promise<unknown> {
   if (typeof argument !== "object" || argument === null) return argument;
   if ("module" in argument && "export" in argument) return moduleDigest(argument as ModelReference, scheme);
-  if (isTheoremSource(argument)) {
+  if (isTheoremLoadArguments(argument)) {
     const { program, name, over } = argument;
     // Results of an engine whose pulls could not skip times belong to a different model.
     const rules =

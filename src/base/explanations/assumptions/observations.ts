@@ -2,7 +2,7 @@
 
 import type { AssumptionsById } from "../entries.ts";
 
-export const OBSERVATION_ASSUMPTIONS = {
+export const NODE_OBSERVATION_ASSUMPTIONS = {
   "applied-log": {
     summary: "nodes apply exactly their committed entries",
     sentence:

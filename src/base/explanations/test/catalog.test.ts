@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import {
   ASSUMPTIONS,
-  assumptionFields,
   assumptionText,
   assumptionTextsAbout,
-  identifyAssumptions,
+  matchAssumptionsToCatalog,
+  runAssumptionFields,
 } from "../assumptions.ts";
 import { VERDICT_REMARKS } from "../remarks.ts";
 import { fillTemplate, formatTemplateForReader, matchTemplate, type TemplateValues } from "../template.ts";
@@ -45,7 +45,7 @@ test("a template shows its placeholders in an outline, and refuses to leave one 
 
 test("an assumption that several hosts share is listed under the contract of the host in use", () => {
   const contracts = (...sentences: string[]) =>
-    identifyAssumptions(sentences).map(({ contract }) => contract);
+    matchAssumptionsToCatalog(sentences).map(({ contract }) => contract);
   expect(contracts(assumptionText("whole-dump"), assumptionText("rust-json"))).toEqual(["rust", "rust"]);
   expect(contracts(assumptionText("whole-dump"), assumptionText("observing"))).toEqual([undefined, "nodes"]);
 });
@@ -56,7 +56,7 @@ test("a run lists assumptions with id and summary; a model's own has no id and k
     ...assumptionTextsAbout("stand-ins", []),
     "disks never lie",
   ];
-  expect(assumptionFields(assumptions)).toEqual({
+  expect(runAssumptionFields(assumptions)).toEqual({
     assumptions: [
       "log entries with the same term and value are equal, whatever their type, time",
       "disks never lie",
@@ -66,5 +66,5 @@ test("a run lists assumptions with id and summary; a model's own has no id and k
       { id: null, summary: "disks never lie" },
     ],
   });
-  expect(assumptionFields([])).toEqual({});
+  expect(runAssumptionFields([])).toEqual({});
 });

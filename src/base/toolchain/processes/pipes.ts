@@ -48,14 +48,14 @@ export function wakePipeReader({ waker }: PipeDescriptors): void {
 }
 
 /** @returns the bytes for which the pipe has no room */
-export function writeSome({ stdin }: PipeDescriptors, bytes: Buffer): Buffer {
+export function writeAvailableToPipe({ stdin }: PipeDescriptors, bytes: Buffer): Buffer {
   return bytes.subarray(zeroOn("EAGAIN", () => writeSync(stdin, bytes)));
 }
 
 let buffer: Buffer | undefined;
 
 /** Waits for output or a marker. The next call overwrites the result. */
-export function readSome({ stdout }: PipeDescriptors): Buffer {
+export function readPipeChunk({ stdout }: PipeDescriptors): Buffer {
   buffer ??= Buffer.alloc(READ_BYTES);
   const length = zeroOn("EINTR", () => readSync(stdout, buffer!, 0, READ_BYTES, null));
   return buffer.subarray(0, length);
@@ -71,7 +71,7 @@ function zeroOn(code: string, transfer: () => number): number {
 }
 
 /** Cuts a program's output into lines. */
-export class LineCutter {
+export class OutputLineSplitter {
   /** The unfinished line, with one character for each byte: a marker may stand within a character of UTF-8. */
   #rest = "";
 

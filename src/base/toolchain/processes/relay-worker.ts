@@ -11,7 +11,7 @@ import { type MessagePort, parentPort } from "node:worker_threads";
 import type { LaunchRequest, ProcessBrokerMessage, ProcessExit } from "./broker-process.ts";
 import {
   closePipes,
-  LineCutter,
+  OutputLineSplitter,
   openPipes,
   PIPE_WAIT_SLICE_MILLISECONDS,
   type PipeDescriptors,
@@ -94,7 +94,7 @@ async function reach(address: string): Promise<Socket> {
 
 function converse(address: string, port: MessagePort, tell: (line: string) => void): Socket {
   const stdio = connect(address);
-  const cutter = new LineCutter();
+  const cutter = new OutputLineSplitter();
   let lines = 0;
   // The broker tells why a program has gone.
   stdio.on("error", () => {});

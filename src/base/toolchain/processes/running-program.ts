@@ -5,12 +5,12 @@ import { HostError } from "../host-error.ts";
 import { processBrokerAddress } from "./broker.ts";
 import type { LaunchRequest, ProcessExit } from "./broker-process.ts";
 import {
-  LineCutter,
+  OutputLineSplitter,
   PIPE_WAIT_SLICE_MILLISECONDS,
   type PipeDescriptors,
-  readSome,
+  readPipeChunk,
   wakePipeReader,
-  writeSome,
+  writeAvailableToPipe,
 } from "./pipes.ts";
 import type { ProcessRelayEvent, ProcessRelayRequest } from "./relay-worker.ts";
 
@@ -32,7 +32,7 @@ export class RunningProgram {
   #pipes: PipeDescriptors | undefined;
   /** What has been written, and is not in the pipe yet. */
   #unsent: Buffer = Buffer.alloc(0);
-  readonly #cutter = new LineCutter();
+  readonly #cutter = new OutputLineSplitter();
   /** What has been read from the pipes, and not yet asked for. */
   #lines: string[] = [];
 
@@ -101,14 +101,14 @@ export class RunningProgram {
       if (Atomics.exchange(this.#alarm, 0, 1) === 0) left -= PIPE_WAIT_SLICE_MILLISECONDS;
       isOver = seconds === 0 || left <= 0 || this.#hasNews;
       if (!this.#sendRest(pipes) || isOver) wakePipeReader(pipes);
-      this.#lines = this.#cutter.cut(readSome(pipes));
+      this.#lines = this.#cutter.cut(readPipeChunk(pipes));
     }
     return this.#lines.shift();
   }
 
   /** @returns whether all is sent; if not, after a short wait */
   #sendRest(pipes: PipeDescriptors): boolean {
-    if (this.#unsent.length > 0) this.#unsent = writeSome(pipes, this.#unsent);
+    if (this.#unsent.length > 0) this.#unsent = writeAvailableToPipe(pipes, this.#unsent);
     if (this.#unsent.length === 0) return true;
     Atomics.wait(this.#posted, 0, this.#received, FULL_MILLISECONDS);
     return false;

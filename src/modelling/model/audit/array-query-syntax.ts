@@ -4,7 +4,7 @@ import type { AnyNode, CallExpression } from "acorn";
 import { isOptionalChain } from "../../../base/javascript/syntax-tree.ts";
 
 /** `source.values().filter(test)` or `[...source].filter(test)`, or the same with another method. */
-export interface ArrayQuery {
+export interface ArrayPredicateCall {
   readonly source: AnyNode;
   readonly isSpread: boolean;
   readonly test: AnyNode;
@@ -15,7 +15,7 @@ export interface ArrayQuery {
 const METHODS = ["filter", "some", "every", "find"];
 
 /** The parts of a call, if it is such a query and its test can see nothing but one element. */
-export function arrayQueryIn(call: CallExpression): ArrayQuery | undefined {
+export function parseArrayPredicateCall(call: CallExpression): ArrayPredicateCall | undefined {
   const [test, ...others] = call.arguments;
   const method = methodCalledBy(call);
   if (method === undefined || !METHODS.includes(method.name) || others.length > 0) return undefined;

@@ -3,7 +3,7 @@
  * and arrays.
  */
 
-import { runWithSignalsMuted } from "../../schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../schema/drafts/alarm.ts";
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 
 export class ArraySizeMisuseDetector {
@@ -15,7 +15,7 @@ export class ArraySizeMisuseDetector {
     if (name !== "size") return;
     this.#asked ??= {
       array,
-      error: runWithSignalsMuted(
+      error: runDiscardingModelReports(
         () => new StateMisuse("an array, sequence or subset has no size: write length"),
       ),
     };

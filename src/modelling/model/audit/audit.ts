@@ -6,12 +6,12 @@
  * large one, it gets the states in which the code did something for the first time, and a sample.
  */
 
-import { modelCodeSignals } from "../../schema/drafts/alarm.ts";
+import { pendingModelCodeReports } from "../../schema/drafts/alarm.ts";
 import { type Instance, packState, propertiesNamed } from "../instance.ts";
 import type { PlainStep } from "../plain.ts";
 import { runWithPurityGuards } from "./built-ins/guards.ts";
 import { unguardedNowMilliseconds } from "./built-ins/impure-calls.ts";
-import { comparedConstants, hasSensors, resetSensors, sensorReadings } from "./sensors.ts";
+import { auditSensorReadings, comparedConstants, hasAuditSensors, resetAuditSensors } from "./sensors.ts";
 import { StateAudit } from "./state-audit.ts";
 
 export {
@@ -91,15 +91,15 @@ export class ModelCodeAudit {
     this.#properties = propertiesNamed(instance, properties);
     this.#fired = fired;
     this.#unfired = instance.isPure ? [] : [...fired.keys()];
-    this.#firedBefore = new Float64Array(hasSensors() ? fired.length : 0);
+    this.#firedBefore = new Float64Array(hasAuditSensors() ? fired.length : 0);
     this.#onState = onState;
-    resetSensors();
+    resetAuditSensors();
   }
 
   /** To be called after the steps of each state.  @throws the error that a body has swallowed */
   afterSteps(state: Int32Array, depth: number): void {
-    if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
-    if (modelCodeSignals.wantsAudit) this.#want(state, depth);
+    if (pendingModelCodeReports.error !== undefined) throw pendingModelCodeReports.error;
+    if (pendingModelCodeReports.wantsAudit) this.#want(state, depth);
     for (let i = 0; i < this.#firedBefore.length; i++) this.#firedBefore[i] = this.#fired[i]!;
     for (let i = 0; i < this.#unfired.length; i++)
       if (this.#fired[this.#unfired[i]!]! > 0) this.#noteFirstSteps(state, depth);
@@ -113,9 +113,9 @@ export class ModelCodeAudit {
 
   /** Notes the states in which the sensors of properties have asked for an audit. */
   afterQuestions(depth: number): void {
-    modelCodeSignals.wantsAudit = false;
+    pendingModelCodeReports.wantsAudit = false;
     // The run may end before it takes the steps of a state that a property was asked about.
-    for (const asked of sensorReadings.states.splice(0)) this.#wanted.push({ ...asked, depth });
+    for (const asked of auditSensorReadings.states.splice(0)) this.#wanted.push({ ...asked, depth });
   }
 
   #noteFirstSteps(state: Int32Array, depth: number): void {
@@ -228,7 +228,7 @@ const LAST_STEPS = 256;
  * Audits the steps of a path, and `properties` in its last two states: a mistake can also cause a false counterexample.
  * @throws as {@link auditStates} does
  */
-export function auditPath(
+export function auditTraceSteps(
   instance: Instance,
   { first, steps }: { readonly first: object; readonly steps: readonly PlainStep[] },
   properties: Instance["properties"],

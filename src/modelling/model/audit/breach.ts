@@ -19,7 +19,7 @@ export class Breach extends Error {
 }
 
 /** The breach of the action with that name. */
-export const actionBreach = (name: string, what: string): Breach =>
+export const actionPurityError = (name: string, what: string): Breach =>
   new Breach(what, { kind: "action", name });
 
 /** A mistake that the audit found in a property. */
@@ -32,7 +32,7 @@ export class PropertyMisuse extends StateMisuse {
   }
 }
 
-export const BREACH_MESSAGES = {
+export const PURITY_BREACH_MESSAGES = {
   wrote: "wrote to the state and then returned false",
   differs: "did something else when it was run again",
   promise: "answered a promise: a body cannot be async",
@@ -40,5 +40,5 @@ export const BREACH_MESSAGES = {
 } as const;
 
 /** The explanation for a body or property that reads other parts of the state when it runs again. */
-export const HIDDEN_CACHE_MESSAGE =
+export const UNSOUND_CACHING_MESSAGE =
   "it keeps answers in a variable of its own, where one may be that of another state; it must depend on the state alone";

@@ -4,15 +4,15 @@
  * first.
  */
 
-import { CodeUnit } from "../../schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../schema/drafts/code-unit.ts";
 import { noAccessPatterns } from "../../schema/drafts/replaced-parts.ts";
 import type { FailureBlame } from "../blame.ts";
 import type { Instance } from "../instance.ts";
 import { parameterChoices } from "../plain.ts";
-import { actionBreach, Breach, HIDDEN_CACHE_MESSAGE } from "./breach.ts";
+import { actionPurityError, Breach, UNSOUND_CACHING_MESSAGE } from "./breach.ts";
 import { runWithPatchedBuiltIns, runWithPurityGuards } from "./built-ins/guards.ts";
 
-const KEEPS = `looked at other parts of the state when it was run again: ${HIDDEN_CACHE_MESSAGE}`;
+const KEEPS = `looked at other parts of the state when it was run again: ${UNSOUND_CACHING_MESSAGE}`;
 
 /** The number of states whose steps are tried, and the total number of choices. */
 const STATES = 16;
@@ -39,7 +39,7 @@ function findIn(instance: Instance): Caching | undefined {
   ];
   // An element that a body assigns must not stay in the draft afterwards.
   const accessPatterns = { ...noAccessPatterns(), assignsElements: true };
-  const unit = new CodeUnit(state, { read, written: { wrote, added } }, accessPatterns);
+  const unit = new GeneratedCodeUnit(state, { read, written: { wrote, added } }, accessPatterns);
   const draft: unknown = unit.evaluate(
     `${root.accessor(unit)}("", ${unit.bind(address as object, "address")})`,
   );
@@ -67,7 +67,7 @@ function findIn(instance: Instance): Caching | undefined {
       const first = read.slice();
       read.fill(0);
       look();
-      if (read.some((bits, i) => bits !== first[i])) throw actionBreach(transition.name, KEEPS);
+      if (read.some((bits, i) => bits !== first[i])) throw actionPurityError(transition.name, KEEPS);
       return answer;
     };
     for (const choice of twice(() => [

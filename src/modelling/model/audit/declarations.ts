@@ -7,7 +7,7 @@ import {
   requireEntriesAsProperties,
 } from "../../schema/arguments.ts";
 import { rejectActionNameArgument, requireArity } from "../../schema/drafts/callbacks.ts";
-import { describeKind, noSuchFieldError } from "../../schema/drafts/errors.ts";
+import { noSuchFieldError, valueKindInWords } from "../../schema/drafts/errors.ts";
 import { Scalar } from "../../schema/drafts/type.ts";
 import { declarationSiteOf } from "../declared.ts";
 import type { Action, Bound, Fault, Model, System } from "../model.ts";
@@ -110,7 +110,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
       rejectStringAsFlag(`${model}: ${flag} of ${name}`, bound[flag]);
   }
   if (typeof system !== "object")
-    refuse(model, `its system is ${describeKind(system)}: return system(state, …)`);
+    refuse(model, `its system is ${valueKindInWords(system)}: return system(state, …)`);
   requireKnown(model, "the system", system, SYSTEM);
   checkOthers(model, system);
   const { init, actions, faults = {}, properties = {}, extraProperties = {} } = system;
@@ -128,7 +128,7 @@ function checkAll(declared: Model, system: System<unknown> | undefined): void {
     requireEntriesAsProperties(`${model}: its invariant`, system.invariant ?? {}),
   )) {
     if (typeof test !== "function")
-      refuse(model, `conjunct ${name} is ${describeKind(test)}: write ${name}: (s) => …, without always`);
+      refuse(model, `conjunct ${name} is ${valueKindInWords(test)}: write ${name}: (s) => …, without always`);
     requireArity(test, 1, `${model}: conjunct ${name}`, "the state", name);
     if (Object.hasOwn({ ...properties, ...extraProperties }, name))
       refuse(model, `${name} is both a property and a conjunct: rename one of them`);
@@ -237,7 +237,7 @@ function checkProperty(
   if (!Object.hasOwn(PROPERTY, property?.kind))
     refuse(
       model,
-      `${name} is ${describeKind(property)}: write always((s) => …), or another sort of property`,
+      `${name} is ${valueKindInWords(property)}: write always((s) => …), or another sort of property`,
     );
   if ("fair" in property) refuse(model, `${name} cannot be fair: give fairness to actions`, property);
   // A text may describe the property, and asks nothing of the check.

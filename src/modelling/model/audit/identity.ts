@@ -8,8 +8,8 @@ import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { equal } from "../../schema/equal.ts";
 import { canonicalTextOf, canonicalTextOfValue } from "./content.ts";
 import { type ModelConstants, nonStateObjectsIn } from "./model-constants.ts";
-import { isLikeValue, typeSortKey } from "./sorts.ts";
-import type { MutablePart } from "./strict/draft-observer.ts";
+import { isValueLikeRecordType, typeSortKey } from "./sorts.ts";
+import type { StrictDraftPart } from "./strict/draft-observer.ts";
 
 export const COMPARE_BY_EQUAL_ADVICE =
   "parts of the state are never the same object as other parts, values or constants: compare them by equal(a, b), which muchado exports, not by === or includes";
@@ -23,7 +23,13 @@ export const COMPARE_BY_EQUAL_ADVICE =
  * * `shared if flat`: like `shared`, but an object that the run has stored stands for nothing if it holds further objects.
  * * `apart`: a part is a new object each time that it is read.
  */
-export type ObjectSharingMode = "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
+export type ObjectIdentityMode =
+  | "own"
+  | "bare"
+  | "shared"
+  | "shared with values"
+  | "shared if flat"
+  | "apart";
 
 /** Each part is compared with at most this many others. */
 const MAX_PARTS = 64;
@@ -40,15 +46,15 @@ interface Group {
 }
 
 /** `state` tells the two states of a step apart. */
-type ShownPart = Pick<MutablePart, "draft" | "type" | "path" | "isRow"> & { readonly state: number };
+type ShownPart = Pick<StrictDraftPart, "draft" | "type" | "path" | "isRow"> & { readonly state: number };
 
 /** Chooses the objects that one run of model code gets. */
-export class ObjectSharing {
+export class ObjectIdentityChooser {
   /** Whether the run has seen different objects that are equal. */
   hasEquals = false;
   /** The paths that the run has written to. */
   readonly written: string[] = [];
-  readonly #identities: ObjectSharingMode;
+  readonly #identities: ObjectIdentityMode;
   readonly #constants: ModelConstants;
   readonly #keepsOrder: boolean;
   readonly #groupOf = new Map<object, Group>();
@@ -59,7 +65,7 @@ export class ObjectSharing {
   #enumerated: Set<string | undefined> | undefined;
 
   /** @param own the same code's run with its own objects */
-  constructor(identities: ObjectSharingMode, constants: ModelConstants, own?: ObjectSharing) {
+  constructor(identities: ObjectIdentityMode, constants: ModelConstants, own?: ObjectIdentityChooser) {
     this.#keepsOrder = own !== undefined && own.#enumerated !== undefined;
     this.#identities = identities;
     this.#constants = constants;
@@ -73,7 +79,7 @@ export class ObjectSharing {
     return groups.flatMap(({ parts }) => parts.map(({ path }) => path));
   }
 
-  part(part: MutablePart, state: number): object {
+  part(part: StrictDraftPart, state: number): object {
     if (this.#identities === "bare") return part.view;
     if (this.#identities === "apart") return part.isRow ? part.view : new Proxy(part.view, {});
     const known = this.#groupOf.get(part.view);
@@ -95,7 +101,9 @@ export class ObjectSharing {
     const group =
       this.#ofValues.get(content) ??
       this.#ofConstant(content) ??
-      this.#ofParts.find(({ parts: [part] }) => isLikeValue(part!.type) && equal(part!.draft, value)) ??
+      this.#ofParts.find(
+        ({ parts: [part] }) => isValueLikeRecordType(part!.type) && equal(part!.draft, value),
+      ) ??
       this.#begin(view, value, content);
     return this.#hasOrderOf(group, value) ? this.#join(group, view) : view;
   }
@@ -130,7 +138,8 @@ export class ObjectSharing {
       (group) => typeSortKey(group.parts[0]!.type) === typeSortKey(part.type) && accepts(group),
     );
     const mayBeValue =
-      isLikeValue(part.type) && (this.#ofValues.size > 0 || this.#constants.size > 0 || this.hasStored);
+      isValueLikeRecordType(part.type) &&
+      (this.#ofValues.size > 0 || this.#constants.size > 0 || this.hasStored);
     if (rivals.length === 0 && !mayBeValue) return undefined;
     const content = canonicalTextOf(part.draft);
     const ofValue = mayBeValue

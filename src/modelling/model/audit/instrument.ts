@@ -14,7 +14,7 @@ import {
   isOptionalChain,
 } from "../../../base/javascript/syntax-tree.ts";
 import { applyTextInsertions, type MappedCode, type TextInsertion } from "../bundling/insertions.ts";
-import { arrayQueryIn } from "./array-query-syntax.ts";
+import { parseArrayPredicateCall } from "./array-query-syntax.ts";
 
 const SENSOR_RUNTIME = new URL("./sensors.js", import.meta.url);
 
@@ -91,7 +91,7 @@ class Sensors {
   }
 
   #arrayQuery(call: AnyNode & { type: "CallExpression" }): void {
-    const query = arrayQueryIn(call);
+    const query = parseArrayPredicateCall(call);
     if (query === undefined) return;
     this.#wrap(query.source, query.isSpread ? " $probeSpread((" : " $probeQueried((", "))");
     this.#wrap(query.test, " $probeQuery((", `), ${query.sought})`);

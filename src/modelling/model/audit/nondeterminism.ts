@@ -5,8 +5,8 @@
 
 import { type Instance, packState, propertiesNamed } from "../instance.ts";
 import { enabledSteps, initialStates, isSameState, plainDraftOf } from "../plain.ts";
-import { isPassingAnswer } from "../property.ts";
-import { actionBreach, BREACH_MESSAGES, Breach } from "./breach.ts";
+import { isPassingPropertyResult } from "../property.ts";
+import { actionPurityError, Breach, PURITY_BREACH_MESSAGES } from "./breach.ts";
 import { unguardedNowMilliseconds } from "./built-ins/impure-calls.ts";
 
 /** The number of states whose steps are taken again, each at least once. */
@@ -80,7 +80,7 @@ export class DeterminismCheck {
     for (let i = 0; i < FIRST_VISITS && (i === 0 || unguardedNowMilliseconds() < deadline); i++) {
       if (again() !== first)
         return {
-          breach: actionBreach(this.#instance.init.name, BREACH_MESSAGES.differs),
+          breach: actionPurityError(this.#instance.init.name, PURITY_BREACH_MESSAGES.differs),
           words: packState(this.#instance, this.#instance.root.initial),
           depth: -1,
         };
@@ -116,7 +116,7 @@ export function findStepDivergence(
       return before.length !== found.filter(({ label }) => label.action === name).length;
     })?.name ??
     found.find(({ after }, i) => !isSameState(after, root.load(taken[i]!.after, address)))?.label.action;
-  return changed === undefined ? undefined : actionBreach(changed, BREACH_MESSAGES.differs);
+  return changed === undefined ? undefined : actionPurityError(changed, PURITY_BREACH_MESSAGES.differs);
 }
 
 /** Names the invariant that fails on plain data, though no packed state has violated it; `undefined` if none. */
@@ -130,7 +130,7 @@ export function findInvariantDivergence(
     if (property.kind !== "always") continue;
     const draft = plainDraftOf(instance, { state: root.load(words, address) });
     for (let part = 0; part < property.parts; part++)
-      if (!isPassingAnswer(property.test(draft, part)))
+      if (!isPassingPropertyResult(property.test(draft, part)))
         return new Breach("answered something else when it was asked again", { kind: "property", name });
   }
   return undefined;

@@ -8,7 +8,7 @@ import { StateMisuse } from "../../schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
 import { isHashConsed } from "../../schema/plain/hash-consing.ts";
-import { RecordPlace } from "../../schema/types/record.ts";
+import { MutableRecordType } from "../../schema/types/record.ts";
 import type { ObjectsStoredInState } from "./lost-writes.ts";
 
 /**
@@ -17,7 +17,7 @@ import type { ObjectsStoredInState } from "./lost-writes.ts";
  */
 export function requireNoReturnedState(
   answer: unknown,
-  root: RecordPlace<object, unknown>,
+  root: MutableRecordType<object, unknown>,
   stored: ObjectsStoredInState,
 ): void {
   if (typeof answer === "function")
@@ -30,7 +30,7 @@ export function requireNoReturnedState(
     if (isHashConsed(one)) return false;
     const names = Object.keys(one);
     const isOf = (type: AnySchemaType): boolean =>
-      type instanceof RecordPlace &&
+      type instanceof MutableRecordType &&
       (type === root || type.names.length === names.length) &&
       names.every((name) => type.names.includes(name));
     return names.length > 0 && typesIn(root).some(isOf);

@@ -6,7 +6,7 @@
 import type { AccessPatterns } from "../../schema/drafts/replaced-parts.ts";
 import type { AnySchemaType } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { NestedArrayPlace } from "../../schema/types/rows.ts";
+import { MutableNestedArrayType } from "../../schema/types/rows.ts";
 import type { Model } from "../model.ts";
 
 const WATCHED_STATES = 16_384;
@@ -37,7 +37,7 @@ export function registerModelVariant(model: Model, variant: Model): Model {
 
 /** Lets a new instance expect the assignment, if it needs to. */
 export function beginElementWriteWatch({ model, root, accessPatterns }: Built): void {
-  if (!unwatched.has(model) || !typesIn(root).some((type) => type instanceof NestedArrayPlace)) return;
+  if (!unwatched.has(model) || !typesIn(root).some((type) => type instanceof MutableNestedArrayType)) return;
   accessPatterns.assignsElements = true;
   watched.add(accessPatterns);
 }

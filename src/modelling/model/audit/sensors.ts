@@ -4,8 +4,12 @@
  * equal objects apart.
  */
 
-import { modelCodeSignals } from "../../schema/drafts/alarm.ts";
-import { beforeArrayQuery, beforeSpreadQuery, noteArrayQuery } from "../../schema/drafts/array-queries.ts";
+import { pendingModelCodeReports } from "../../schema/drafts/alarm.ts";
+import {
+  beforeArrayPredicateCall,
+  beforeSpreadPredicateCall,
+  noteArrayPredicateCall,
+} from "../../schema/drafts/array-queries.ts";
 import {
   elementAssignmentKey,
   elementAssignmentTarget,
@@ -18,8 +22,8 @@ import { unwrapStrictView } from "./strict/strict-values.ts";
 
 export { originalFunctionText } from "../../../base/javascript/function-source.ts";
 
-/** What sensors have seen since {@link resetSensors}. */
-export const sensorReadings: {
+/** What sensors have seen since {@link resetAuditSensors}. */
+export const auditSensorReadings: {
   /** The packed states in which a sensor in a property has asked for an audit, and whether it was about a step. */
   states: { readonly state: Int32Array; readonly hasSteps: boolean }[];
   /** The model's own objects that were compared with an equal part or value, and whether that `===` was ever true. */
@@ -60,23 +64,23 @@ export function countNextBranchRuns(times: number): void {
 }
 
 /** Whether this thread has loaded a file with sensors. */
-export const hasSensors = (): boolean => files.length > 0;
+export const hasAuditSensors = (): boolean => files.length > 0;
 
 /** The objects that code has compared with equal ones. Sentinels, for which the comparison was sometimes true, are left out. */
 export const comparedConstants = (): object[] =>
-  [...sensorReadings.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
+  [...auditSensorReadings.constants].filter(([, wasSame]) => !wasSame()).map(([constant]) => constant);
 
 /** Resets all sensors, so that each asks for an audit again. */
-export function resetSensors(): void {
+export function resetAuditSensors(): void {
   for (const { counts, runs } of files) for (const numbers of [counts, runs]) numbers.fill(0);
   reportedRuns = 1;
-  sensorReadings.states.length = 0;
-  sensorReadings.constants.clear();
-  modelCodeSignals.wantsAudit = false;
+  auditSensorReadings.states.length = 0;
+  auditSensorReadings.constants.clear();
+  pendingModelCodeReports.wantsAudit = false;
 }
 
 /** The functions for the `count` sensors of one file. */
-export function createFileSensors(count: number) {
+export function createFileAuditSensors(count: number) {
   const counts = new Int32Array(new ArrayBuffer(4 * count));
   const runs = new Int32Array(count);
   files.push({ counts, runs });
@@ -89,19 +93,19 @@ export function createFileSensors(count: number) {
       wasSame[sensor] = 1;
       return;
     }
-    if (modelCodeSignals.isMuted) {
-      if (sensorReadings.keepsStack && areMistaken(unwrapStrictView(a), unwrapStrictView(b)))
-        sensorReadings.comparison = new Error();
+    if (pendingModelCodeReports.isMuted) {
+      if (auditSensorReadings.keepsStack && areMistaken(unwrapStrictView(a), unwrapStrictView(b)))
+        auditSensorReadings.comparison = new Error();
       return;
     }
     if (!areMistaken(a, b)) return;
     const times = ++counts[sensor]!;
     // A valid test of identity comes here again and again.
     if ((times & (times - 1)) !== 0) return;
-    modelCodeSignals.wantsAudit = true;
+    pendingModelCodeReports.wantsAudit = true;
     for (const one of [a, b])
-      if (!isOfState(one) && sensorReadings.constants.size < MAX_CONSTANTS)
-        sensorReadings.constants.set(one, () => wasSame[sensor] === 1);
+      if (!isOfState(one) && auditSensorReadings.constants.size < MAX_CONSTANTS)
+        auditSensorReadings.constants.set(one, () => wasSame[sensor] === 1);
   }
 
   function search(sensor: number, among: unknown, sought: object | null): void {
@@ -109,21 +113,21 @@ export function createFileSensors(count: number) {
   }
 
   function reach(sensor: number): void {
-    if (modelCodeSignals.isMuted) return;
-    sensorReadings.branchRuns++;
+    if (pendingModelCodeReports.isMuted) return;
+    auditSensorReadings.branchRuns++;
     if (runs[sensor] === 0) {
       runs[sensor] = 1;
-      sensorReadings.branches++;
-      modelCodeSignals.wantsAudit = true;
+      auditSensorReadings.branches++;
+      pendingModelCodeReports.wantsAudit = true;
     }
     if (++runs[sensor]! > reportedRuns) counts[sensor] = 1;
   }
 
   // These are tiny, so that V8 inlines them, and drops their tests for numbers.
   return {
-    queried: beforeArrayQuery,
-    spread: beforeSpreadQuery,
-    query: noteArrayQuery,
+    queried: beforeArrayPredicateCall,
+    spread: beforeSpreadPredicateCall,
+    query: noteArrayPredicateCall,
     counts,
     reach,
     target: elementAssignmentTarget,

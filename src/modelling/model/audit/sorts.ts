@@ -5,13 +5,13 @@
 
 import { type AnySchemaType, Scalar } from "../../schema/drafts/type.ts";
 import { typesIn } from "../../schema/parts.ts";
-import { ScalarArrayPlace } from "../../schema/types/array.ts";
+import { MutableScalarArrayType } from "../../schema/types/array.ts";
 import { InternedType } from "../../schema/types/interned.ts";
-import { ListPlace } from "../../schema/types/list.ts";
-import { RecordPlace } from "../../schema/types/record.ts";
+import { MutableListType } from "../../schema/types/list.ts";
+import { MutableRecordType } from "../../schema/types/record.ts";
 import { RecordValueType } from "../../schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../schema/types/rows.ts";
-import { SetPlace } from "../../schema/types/set.ts";
+import { MutableNestedArrayType } from "../../schema/types/rows.ts";
+import { MutableSetType } from "../../schema/types/set.ts";
 import type { Instance } from "../instance.ts";
 
 const sorts = new WeakMap<AnySchemaType, string | undefined>();
@@ -23,28 +23,29 @@ export function typeSortKey(type: AnySchemaType): string | undefined {
 }
 
 /** Whether a record has no lists, sets or arrays in it, so that it is read like a value or an ordinary object. */
-export const isLikeValue = (type: AnySchemaType): boolean => typeSortKey(type)?.startsWith("value") === true;
+export const isValueLikeRecordType = (type: AnySchemaType): boolean =>
+  typeSortKey(type)?.startsWith("value") === true;
 
 function makeSort(type: AnySchemaType): string | undefined {
-  if (type instanceof RecordPlace || type instanceof RecordValueType) {
+  if (type instanceof MutableRecordType || type instanceof RecordValueType) {
     const fields: readonly (readonly [string, AnySchemaType])[] = type.fields;
     const isValue = ([, field]: (typeof fields)[number]): boolean =>
-      field instanceof Scalar || isLikeValue(field);
+      field instanceof Scalar || isValueLikeRecordType(field);
     const names = fields.map((field) =>
       isValue(field) ? field[0] : `${field[0]}: ${sortOfField(field[1])}`,
     );
     return `${fields.every(isValue) ? "value" : "record"} of ${names.sort()}`;
   }
-  if (type instanceof ListPlace) return `list of ${type.item.size}`;
-  if (type instanceof ScalarArrayPlace) return `array of ${type.index.domain}`;
-  if (!(type instanceof SetPlace)) return undefined;
+  if (type instanceof MutableListType) return `list of ${type.item.size}`;
+  if (type instanceof MutableScalarArrayType) return `array of ${type.index.domain}`;
+  if (!(type instanceof MutableSetType)) return undefined;
   const { item, isBag } = type;
   return `${isBag ? "bag" : "set"} of ${item.domain} ${item instanceof RecordValueType ? item.tag : ""}`;
 }
 
 /** An array of parts has no sort, but it tells its record from others. */
 const sortOfField = (type: AnySchemaType): string | undefined =>
-  type instanceof NestedArrayPlace
+  type instanceof MutableNestedArrayType
     ? `array of ${type.index.domain} of ${sortOfField(type.row)}`
     : typeSortKey(type);
 
@@ -60,7 +61,7 @@ export function typesWithEqualParts({ root, transitions }: Instance): ReadonlySe
   const all = [...places, ...values.filter((type) => type instanceof RecordValueType)].map(typeSortKey);
   const isShared = (sort: string | undefined): boolean => all.indexOf(sort) !== all.lastIndexOf(sort);
   return new Set(
-    places.filter((type) => isShared(typeSortKey(type)) || (hasJson && type instanceof RecordPlace)),
+    places.filter((type) => isShared(typeSortKey(type)) || (hasJson && type instanceof MutableRecordType)),
   );
 }
 
@@ -75,8 +76,8 @@ function placesIn(type: AnySchemaType, isRepeated: boolean): AnySchemaType[] {
       : isRepeated
         ? [type, type]
         : [type];
-  if (type instanceof RecordPlace)
+  if (type instanceof MutableRecordType)
     return [...own, ...type.fields.flatMap(([, field]) => placesIn(field, isRepeated))];
-  if (!(type instanceof NestedArrayPlace)) return own;
-  return placesIn(type.row, true).slice(type.row instanceof RecordPlace ? 1 : 0);
+  if (!(type instanceof MutableNestedArrayType)) return own;
+  return placesIn(type.row, true).slice(type.row instanceof MutableRecordType ? 1 : 0);
 }

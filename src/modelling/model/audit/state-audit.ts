@@ -3,19 +3,23 @@
  * notice.
  */
 
-import { modelCodeSignals, runWithSignalsMuted, takePendingError } from "../../schema/drafts/alarm.ts";
+import {
+  pendingModelCodeReports,
+  runDiscardingModelReports,
+  takePendingError,
+} from "../../schema/drafts/alarm.ts";
 import { StateMisuse } from "../../schema/drafts/errors.ts";
 import { hashCons } from "../../schema/plain/hash-consing.ts";
 import { hasSameJsonText } from "../../schema/plain/same.ts";
-import { type RunUnwatched, rebindParts } from "../../schema/same-parts.ts";
-import { NestedArrayPlace } from "../../schema/types/rows.ts";
+import { type RunUnwatched, rebindStatePartsToDraft } from "../../schema/same-parts.ts";
+import { MutableNestedArrayType } from "../../schema/types/rows.ts";
 import { type Instance, systemOf, type Transition } from "../instance.ts";
 import {
   ActionError,
   isUntypedParameter,
   parameterChoices,
   ReusableDraft,
-  rebindChoice,
+  rebindChoiceToDraft,
   type StepLabel,
   stepLabelOf,
 } from "../plain.ts";
@@ -23,12 +27,17 @@ import type { Property } from "../property.ts";
 import { ArraySizeMisuseDetector } from "./array-size.ts";
 import { PropertyMisuse } from "./breach.ts";
 import { canonicalTextOf } from "./content.ts";
-import { COMPARE_BY_EQUAL_ADVICE, ObjectSharing, type ObjectSharingMode, pathsOverlap } from "./identity.ts";
+import {
+  COMPARE_BY_EQUAL_ADVICE,
+  ObjectIdentityChooser,
+  type ObjectIdentityMode,
+  pathsOverlap,
+} from "./identity.ts";
 import { ObjectsStoredInState } from "./lost-writes.ts";
 import { ModelConstants } from "./model-constants.ts";
 import { requireStateNotReassigned } from "./reassigned-state.ts";
 import { requireNoReturnedState } from "./returned-state.ts";
-import { hasSensors, sensorReadings } from "./sensors.ts";
+import { auditSensorReadings, hasAuditSensors } from "./sensors.ts";
 import { typesWithEqualParts } from "./sorts.ts";
 import type { DraftObserver } from "./strict/draft-observer.ts";
 import { WrongIndex } from "./strict/strict-draft.ts";
@@ -38,7 +47,7 @@ import { StrictValueViews } from "./strict/strict-values.ts";
 type Code = () => unknown;
 
 /** The result of one run, or its exception. */
-type Outcome = { readonly sharing: ObjectSharing } & (
+type Outcome = { readonly sharing: ObjectIdentityChooser } & (
   | { readonly result: unknown }
   | { readonly thrown: unknown }
 );
@@ -73,7 +82,7 @@ export class StateAudit {
   readonly #values: StrictValueViews;
   readonly #shown = (value: unknown): unknown => this.#values.within(value);
   readonly #remembered: object[] = [];
-  #sharing = new ObjectSharing("own", this.constants);
+  #sharing = new ObjectIdentityChooser("own", this.constants);
   /** The actions and properties that are known to ask whether two variables hold the same part. */
   readonly #testingIdentity = new Set<object>();
 
@@ -123,9 +132,9 @@ export class StateAudit {
     this.#audit(state, properties, (successors) => {
       if (transition === undefined) return;
       // The choice may hold parts of another draft. A run that shares objects could not find their places in this one.
-      this.#sharing = new ObjectSharing("bare", this.constants);
+      this.#sharing = new ObjectIdentityChooser("bare", this.constants);
       const own = transition.parameters.some(isUntypedParameter)
-        ? rebindParts(this.#stages[0].show(state), { ...choice })
+        ? rebindStatePartsToDraft(this.#stages[0].show(state), { ...choice })
         : choice;
       this.#auditSteps(state, transition, [own], successors);
     });
@@ -139,7 +148,7 @@ export class StateAudit {
     if (this.#remembered.length < MAX_REMEMBERED) this.#remembered.push(state);
     this.work += WORK_OF_RUN + this.#instance.words;
     this.#isOfStep = false;
-    runWithSignalsMuted(() => {
+    runDiscardingModelReports(() => {
       const successors: object[] = [];
       auditSteps(successors);
       this.#auditProperties(state, properties, successors);
@@ -208,14 +217,14 @@ export class StateAudit {
     let values = choice;
     // The head of a channel is an ordinary object. As a value, it gets a strict view.
     for (const [name, { within }] of transition.parameters)
-      if (within instanceof NestedArrayPlace)
+      if (within instanceof MutableNestedArrayType)
         values = { ...values, [name]: hashCons(Object.freeze({ ...(choice[name] as object) }), false) };
     return () => {
       const draft = stage.show(state);
       this.#hasListedState = false;
       const answer: unknown = transition.body(
         draft,
-        rebindChoice(draft, transition, values, this.#shown, this.#barely),
+        rebindChoiceToDraft(draft, transition, values, this.#shown, this.#barely),
       );
       requireNoReturnedState(answer, this.#instance.root, this.#stored);
       this.#stored.check();
@@ -227,7 +236,7 @@ export class StateAudit {
   /** Runs code of the audit's own, which must see each part as itself. */
   readonly #barely: RunUnwatched = (code) => {
     const sharing = this.#sharing;
-    this.#sharing = new ObjectSharing("bare", this.constants);
+    this.#sharing = new ObjectIdentityChooser("bare", this.constants);
     try {
       return code();
     } finally {
@@ -294,7 +303,8 @@ export class StateAudit {
     if (isValid || this.#differs(code, own, "own")) return own;
     const comparison = this.#comparisonIn(code);
     // What code reads out of a stored object is not shared. So where no sensor has seen a comparison, that may be the cause.
-    if (comparison === undefined && hasSensors() && !this.#differs(code, own, "shared if flat")) return own;
+    if (comparison === undefined && hasAuditSensors() && !this.#differs(code, own, "shared if flat"))
+      return own;
     throw Object.assign(new StateMisuse(COMPARE_BY_EQUAL_ADVICE), comparison && { stack: comparison.stack });
   }
 
@@ -306,14 +316,14 @@ export class StateAudit {
     return (isFirstRun && this.repeatsStores) || this.constants.size > known;
   }
 
-  #run(code: Code, identities: ObjectSharingMode, own?: ObjectSharing): Outcome {
-    const sharing = new ObjectSharing(identities, this.constants, own);
+  #run(code: Code, identities: ObjectIdentityMode, own?: ObjectIdentityChooser): Outcome {
+    const sharing = new ObjectIdentityChooser(identities, this.constants, own);
     this.#sharing = sharing;
     this.work += WORK_OF_RUN;
     const start = this.work;
     this.#maxWork = identities === "own" ? Infinity : start + 2 * this.#workOfOwn + MAX_WORK_OF_RUN;
     this.#stored.clear();
-    modelCodeSignals.error = undefined;
+    pendingModelCodeReports.error = undefined;
     try {
       const result = code();
       const swallowed = takePendingError() ?? this.#sizes.take();
@@ -332,7 +342,7 @@ export class StateAudit {
   }
 
   /** Whether code behaves differently from its `own` run when it gets other objects. */
-  #differs(code: Code, own: Outcome, identities: ObjectSharingMode): boolean {
+  #differs(code: Code, own: Outcome, identities: ObjectIdentityMode): boolean {
     const other = this.#run(code, identities, own.sharing);
     const { written } = own.sharing;
     // A write to a shared object ends the run. That says nothing if the code writes there anyway.
@@ -356,10 +366,10 @@ export class StateAudit {
 
   /** Holds the stack at which `===` has told equal objects apart, if a sensor has seen that. */
   #comparisonIn(code: Code): Error | undefined {
-    sensorReadings.comparison = undefined;
-    sensorReadings.keepsStack = true;
+    auditSensorReadings.comparison = undefined;
+    auditSensorReadings.keepsStack = true;
     this.#run(code, "own");
-    sensorReadings.keepsStack = false;
-    return sensorReadings.comparison;
+    auditSensorReadings.keepsStack = false;
+    return auditSensorReadings.comparison;
   }
 }

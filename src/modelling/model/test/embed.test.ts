@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explore } from "../../../search/explore/explore.ts";
-import { searchPlainly } from "../../../search/explore/plain-search.ts";
+import { runReferenceSearch } from "../../../search/explore/plain-search.ts";
 import { received } from "../../schema/received.ts";
 import { messages, node, range, record } from "../../schema/schema.ts";
 import { embedAction } from "../embed.ts";
@@ -50,11 +50,11 @@ const pair = model({
 });
 
 test("embedded systems side by side have the product of their states, packed or plain", () => {
-  const one = searchPlainly(instantiate(alone)).states.length;
+  const one = runReferenceSearch(instantiate(alone)).states.length;
   const two = explore(instantiate(pair));
   expect(one).toBeGreaterThan(20);
   expect(two).toMatchObject({ ending: "complete", fault: undefined, states: one ** 2 });
-  expect(searchPlainly(instantiate(pair)).states).toHaveLength(one ** 2);
+  expect(runReferenceSearch(instantiate(pair)).states).toHaveLength(one ** 2);
 });
 
 test("an embedded action names its choices as the original action does", () => {

@@ -4,7 +4,7 @@
  * throws it again.
  */
 
-export const modelCodeSignals: {
+export const pendingModelCodeReports: {
   /** The first error that was noted since the last {@link takePendingError}. */
   error: Error | undefined;
   /** Whether the code did something for the first time, so that its state should be audited. */
@@ -15,14 +15,14 @@ export const modelCodeSignals: {
 
 /** Notes an error that is about to be thrown into model code. */
 export function recordPendingError<E extends Error>(error: E): E {
-  modelCodeSignals.error ??= error;
+  pendingModelCodeReports.error ??= error;
   return error;
 }
 
 /** Removes and returns the noted error. */
 export function takePendingError(): Error | undefined {
-  const { error } = modelCodeSignals;
-  modelCodeSignals.error = undefined;
+  const { error } = pendingModelCodeReports;
+  pendingModelCodeReports.error = undefined;
   return error;
 }
 
@@ -31,22 +31,22 @@ export function runRethrowingSwallowed<T>(code: () => T): T {
   const earlier = takePendingError();
   try {
     const answer = code();
-    if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
+    if (pendingModelCodeReports.error !== undefined) throw pendingModelCodeReports.error;
     return answer;
   } finally {
-    modelCodeSignals.error = earlier;
+    pendingModelCodeReports.error = earlier;
   }
 }
 
 /** Calls model code on a state that may be unreachable, and discards whatever it notes. */
-export function runWithSignalsMuted<T>(code: () => T): T {
-  const { error, wantsAudit, isMuted } = modelCodeSignals;
-  modelCodeSignals.isMuted = true;
+export function runDiscardingModelReports<T>(code: () => T): T {
+  const { error, wantsAudit, isMuted } = pendingModelCodeReports;
+  pendingModelCodeReports.isMuted = true;
   try {
     return code();
   } finally {
-    modelCodeSignals.error = error;
-    modelCodeSignals.wantsAudit = wantsAudit;
-    modelCodeSignals.isMuted = isMuted;
+    pendingModelCodeReports.error = error;
+    pendingModelCodeReports.wantsAudit = wantsAudit;
+    pendingModelCodeReports.isMuted = isMuted;
   }
 }

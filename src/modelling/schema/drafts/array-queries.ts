@@ -20,7 +20,7 @@ interface WatchedSet {
 
 const watchedSets = new WeakSet<object>();
 
-/** The watcher of the set that {@link beforeArrayQuery} has just read. */
+/** The watcher of the set that {@link beforeArrayPredicateCall} has just read. */
 let waitingWatcher: SetWatcher | undefined;
 
 /** Each watched set calls this when it is made. */
@@ -28,8 +28,8 @@ export function registerWatchedSet(set: WatchedSet): void {
   watchedSets.add(set);
 }
 
-/** Returns a stand-in with the same elements for a watched set, and anything else as it is. {@link noteArrayQuery} must follow. */
-export function beforeArrayQuery(source: unknown): unknown {
+/** Returns a stand-in with the same elements for a watched set, and anything else as it is. {@link noteArrayPredicateCall} must follow. */
+export function beforeArrayPredicateCall(source: unknown): unknown {
   if (!watchedSets.has(source as object)) return source;
   const set = source as WatchedSet;
   const elements = set.$unwatchedValues();
@@ -37,15 +37,15 @@ export function beforeArrayQuery(source: unknown): unknown {
   return { values: () => elements, [Symbol.iterator]: () => elements.values() };
 }
 
-/** Like {@link beforeArrayQuery}, for `[...source]`. JavaScript's own error for a wrong source would name the sensor. */
-export function beforeSpreadQuery(source: unknown): unknown {
+/** Like {@link beforeArrayPredicateCall}, for `[...source]`. JavaScript's own error for a wrong source would name the sensor. */
+export function beforeSpreadPredicateCall(source: unknown): unknown {
   if ((source as Partial<Iterable<unknown>> | undefined)?.[Symbol.iterator] === undefined)
     throw new TypeError(`${showValue(source)} is not iterable`);
-  return beforeArrayQuery(source);
+  return beforeArrayPredicateCall(source);
 }
 
 /** Tells the watcher of that set, if there is one, that the query is about the elements for which `test` has the result `sought`. */
-export function noteArrayQuery<T extends (element: never) => unknown>(test: T, sought: boolean): T {
+export function noteArrayPredicateCall<T extends (element: never) => unknown>(test: T, sought: boolean): T {
   const watcher = waitingWatcher;
   waitingWatcher = undefined;
   watcher?.test(test, sought);

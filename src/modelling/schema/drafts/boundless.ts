@@ -11,10 +11,10 @@ let mode: "packed" | "unpacked" | "boundless" = "packed";
 export const isBoundless = (): boolean => mode === "boundless";
 
 /** Whether the types that are now created can be packed. */
-export const isTypeModePacked = (): boolean => mode === "packed";
+export const isSchemaTypeModePacked = (): boolean => mode === "packed";
 
 /** Calls `make`; the types that it creates are of this kind. */
-export function withTypeMode<T>(kind: typeof mode, make: () => T): T {
+export function withSchemaTypeMode<T>(kind: typeof mode, make: () => T): T {
   const before = mode;
   mode = kind;
   try {
@@ -24,4 +24,4 @@ export function withTypeMode<T>(kind: typeof mode, make: () => T): T {
   }
 }
 
-export const withBoundlessTypes = <T>(make: () => T): T => withTypeMode("boundless", make);
+export const withBoundlessTypes = <T>(make: () => T): T => withSchemaTypeMode("boundless", make);

@@ -44,7 +44,7 @@ const passed = new WeakSet<object>();
  * Checks a function that prints a value for traces. A run that holds never calls it.
  * @throws Misread if it is a test, so that it was meant to select values
  */
-export function requirePrinter(print: unknown, what: string, member = ""): void {
+export function requirePrintCallback(print: unknown, what: string, member = ""): void {
   if (typeof print !== "function") throw new StateMisuse(`${what} must be a function: write (value) => text`);
   requireArity(print, 1, what, "one value", member);
   if (

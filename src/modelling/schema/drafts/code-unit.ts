@@ -17,7 +17,7 @@ import type { AccessWatcher } from "./access-watcher.ts";
 import { recordPendingError } from "./alarm.ts";
 import { defineHiddenProperty, sealCollectionDraft } from "./collection.ts";
 import { CapacityExceeded, joinFieldPath, OutOfRange } from "./errors.ts";
-import { type ArrayElementReplacer, GuardedArray, GuardedArrays } from "./guarded-arrays.ts";
+import { type ArrayElementReplacer, GuardedDraftArray, GuardedDraftArrays } from "./guarded-arrays.ts";
 import { bitCount } from "./layout.ts";
 import { UnpackedArrays } from "./open-arrays.ts";
 import { type AccessPatterns, noAccessPatterns, ReplacedPartTracker } from "./replaced-parts.ts";
@@ -43,7 +43,7 @@ export type AccessTrackingSource = (word: string, mask: string) => string;
 export interface Encodable<V> {
   readonly domain: string;
   encode(value: V, path: string): number;
-  encoderSource(unit: CodeUnit): string;
+  encoderSource(unit: GeneratedCodeUnit): string;
 }
 
 /** The sources of a method that writes. */
@@ -62,7 +62,7 @@ interface Write {
 /** Up to this many words, comparing two states is as cheap as marking writes. */
 const MAX_NARROW_WORDS = 5;
 
-export class CodeUnit {
+export class GeneratedCodeUnit {
   /** Costly checks that can be switched off. `names` checks the fields of messages, and the parameters of tests. */
   readonly checks = { names: true };
   /** Tracks the parts that bodies replace whole. */
@@ -84,7 +84,7 @@ export class CodeUnit {
   readonly #constants = new Map<unknown, string>();
   readonly #definitions = new Map<object | string, string>();
   readonly #source: string[] = [];
-  readonly #guarded: GuardedArrays;
+  readonly #guarded: GuardedDraftArrays;
   #fresh = 0;
 
   /**
@@ -104,7 +104,7 @@ export class CodeUnit {
     this.#notes = notes;
     this.#accessPatterns = accessPatterns;
     this.replaced = new ReplacedPartTracker(accessPatterns);
-    this.#guarded = new GuardedArrays(this.replaced);
+    this.#guarded = new GuardedDraftArrays(this.replaced);
     const { replacesRecords, keepsReplaced, assignsElements } = accessPatterns;
     this.#hasSetters = assignsElements;
     this.keepsOldValues = !this.onlyLooks && (replacesRecords || keepsReplaced || assignsElements);
@@ -269,7 +269,7 @@ export class CodeUnit {
   readonly guard = (path: string, array: unknown[], replace?: ArrayElementReplacer): readonly unknown[] => {
     // With `look`, a body runs here, and could catch the error of a frozen array.
     if (this.onlyLooks) return this.#notes?.look ? interruptOnWrite(array, readonly) : Object.freeze(array);
-    const guarded = new GuardedArray(this.#guarded, path, array, replace);
+    const guarded = new GuardedDraftArray(this.#guarded, path, array, replace);
     if (this.#hasSetters) guarded.addSetters();
     else this.#guarded.watch(guarded);
     return array;

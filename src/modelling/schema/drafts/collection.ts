@@ -33,7 +33,7 @@ const nowhere: object = new Proxy(
   {
     get(target, name, draft) {
       // Trapped here, because a real property of this name would slow down every `concat` in the thread.
-      if (name === Symbol.isConcatSpreadable) throw flatteningError(draft.$path);
+      if (name === Symbol.isConcatSpreadable) throw collectionFlattenError(draft.$path);
       if (typeof name === "symbol" || name in target || NAMES_READ_BY_TOOLS.includes(name))
         return Reflect.get(target, name, draft);
       throw unknownMemberError(draft, name);
@@ -85,7 +85,7 @@ export function fieldwiseUseError(path: string): StateMisuse {
 }
 
 /** The error for flattening a collection. */
-export const flatteningError = (path: string): StateMisuse =>
+export const collectionFlattenError = (path: string): StateMisuse =>
   new StateMisuse(
     `${path} is no array, so flat, flatMap and concat do not open it: write flatMap((part) => part.values())`,
   );
@@ -159,7 +159,7 @@ export function iterableToArray(list: Iterable<unknown>): unknown[] {
 }
 
 /** The elements of a value that a body assigns to a whole collection.  @throws TypeError if it is not iterable */
-export function assignedElements(given: unknown, path: string): unknown[] {
+export function elementsOfAssignedIterable(given: unknown, path: string): unknown[] {
   if (typeof given === "object" && given !== null && Symbol.iterator in given)
     return iterableToArray(given as Iterable<unknown>);
   throw recordPendingError(new TypeError(`${path}: ${showValue(given)} is no list of elements`));

@@ -1,7 +1,7 @@
 /** The errors for misusing a state, and the functions that word their messages. */
 
 import { stringifyWithoutCycles } from "../plain/plain-copy.ts";
-import { modelCodeSignals, recordPendingError } from "./alarm.ts";
+import { pendingModelCodeReports, recordPendingError } from "./alarm.ts";
 
 /** A write outside a type's domain. The message names the field, the value and the range. */
 export class OutOfRange extends RangeError {
@@ -23,7 +23,7 @@ export class CapacityExceeded extends OutOfRange {}
 /** Whether a caught error is an {@link OutOfRange}. The caller deals with it, so it no longer counts as swallowed. */
 export function acknowledgeOutOfRange(error: unknown): error is OutOfRange {
   if (!(error instanceof OutOfRange)) return false;
-  if (modelCodeSignals.error === error) modelCodeSignals.error = undefined;
+  if (pendingModelCodeReports.error === error) pendingModelCodeReports.error = undefined;
   return true;
 }
 
@@ -41,7 +41,7 @@ export function showValue(value: unknown): string {
 }
 
 /** Names the kind of a value for an error message: `a promise`, `nothing`. */
-export function describeKind(value: unknown): string {
+export function valueKindInWords(value: unknown): string {
   if (value === undefined) return "nothing";
   if (value === null) return "null";
   if (value instanceof Promise) return "a promise";

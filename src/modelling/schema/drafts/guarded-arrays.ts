@@ -9,32 +9,32 @@ import { type ReplacedPartTracker, Unforeseen } from "./replaced-parts.ts";
 
 const GUARD = Symbol("guard");
 
-/** Replaces the element at an index of the array. It is generated, and ends with a call of {@link GuardedArray.install}. */
-export type ArrayElementReplacer = (guarded: GuardedArray, at: number, value: unknown) => void;
+/** Replaces the element at an index of the array. It is generated, and ends with a call of {@link GuardedDraftArray.install}. */
+export type ArrayElementReplacer = (guarded: GuardedDraftArray, at: number, value: unknown) => void;
 
-export const guardedArrayOf = (array: unknown): GuardedArray | undefined =>
-  (array as { [GUARD]?: GuardedArray })[GUARD];
+export const guardedDraftArrayOf = (array: unknown): GuardedDraftArray | undefined =>
+  (array as { [GUARD]?: GuardedDraftArray })[GUARD];
 
 /**
  * The sensors of a model file assign an element of what this returns, in place of `target`. After the step it would be too late:
  * the array would have held the body's own object, which may be a constant, and a write to the row would have changed it.
  */
 export function elementAssignmentTarget<T>(target: T): T {
-  latestTarget = Array.isArray(target) ? guardedArrayOf(target) : undefined;
+  latestTarget = Array.isArray(target) ? guardedDraftArrayOf(target) : undefined;
   return (latestTarget?.assigner ?? target) as T;
 }
 
 /** Set by {@link elementAssignmentTarget}. Sensors read it before they evaluate the index, which may hold another assignment. */
-let latestTarget: GuardedArray | undefined;
+let latestTarget: GuardedDraftArray | undefined;
 
-export const latestAssignmentTarget = (): GuardedArray | undefined => latestTarget;
+export const latestAssignmentTarget = (): GuardedDraftArray | undefined => latestTarget;
 
 /** The key that sensors assign in place of `index`. V8 calls a setter with a name many times faster than one with a number. */
-export function elementAssignmentKey<K>(target: GuardedArray | undefined, index: K): K | string {
+export function elementAssignmentKey<K>(target: GuardedDraftArray | undefined, index: K): K | string {
   return target !== undefined && typeof index === "number" ? (target.setterNames[index] ?? index) : index;
 }
 
-export class GuardedArray {
+export class GuardedDraftArray {
   readonly path: string;
   readonly array: unknown[];
   /** The drafts that the array must hold. */
@@ -45,12 +45,17 @@ export class GuardedArray {
   readonly setterNames: readonly string[];
   /** Whether a body has replaced the whole array. */
   isRetired = false;
-  readonly #all: GuardedArrays;
+  readonly #all: GuardedDraftArrays;
   readonly #replace: ArrayElementReplacer | undefined;
   #hasSetters = false;
 
   /** @param replace without it, a body that assigns an element runs again on plain data */
-  constructor(all: GuardedArrays, path: string, array: unknown[], replace: ArrayElementReplacer | undefined) {
+  constructor(
+    all: GuardedDraftArrays,
+    path: string,
+    array: unknown[],
+    replace: ArrayElementReplacer | undefined,
+  ) {
     this.path = path;
     this.array = array;
     this.parts = [...array];
@@ -97,11 +102,11 @@ export class GuardedArray {
   }
 }
 
-export class GuardedArrays {
+export class GuardedDraftArrays {
   readonly replaced: ReplacedPartTracker;
   /** An unrolled {@link check} for the hot loop. It must follow every step, because a second swap would undo the first. */
   afterStep: () => void = () => {};
-  readonly #watched: GuardedArray[] = [];
+  readonly #watched: GuardedDraftArray[] = [];
   /** Whether each array still has its first drafts, which {@link afterStep} then takes as constants. */
   #hasFirstDrafts = true;
 
@@ -110,7 +115,7 @@ export class GuardedArrays {
   }
 
   /** Checks an array without setters from now on. */
-  watch(guarded: GuardedArray): void {
+  watch(guarded: GuardedDraftArray): void {
     for (const method of ["fill", "splice"])
       defineHiddenProperty(guarded.array, method, () => this.replaced.interrupt("assignsElements"));
     this.#watched.push(guarded);

@@ -6,7 +6,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { sparseWordMasks, statePartBitMask } from "./bits.ts";
-import type { CodeUnit } from "./code-unit.ts";
+import type { GeneratedCodeUnit } from "./code-unit.ts";
 import type { PackedAddress, WordMasks } from "./layout.ts";
 import { ReplacedPartSnapshot, RetiredDraftPool } from "./replaced-parts.ts";
 import type { AnySchemaType, MutablePartType, ValueCopierCode } from "./type.ts";
@@ -25,7 +25,7 @@ interface ReplacedPart {
 }
 
 /** Statements that replace a part by `value`. */
-export function replacePartSource(unit: CodeUnit, type: AnyPlace, part: ReplacedPart): string {
+export function replacePartSource(unit: GeneratedCodeUnit, type: AnyPlace, part: ReplacedPart): string {
   const bits = `${unit.bind(bitsAt, "bitsAt")}(${unit.bind(type, "type")}, address, w.length)`;
   const make = `${unit.bind(spareDraftsOf, "spareDraftsOf")}(replaced, ${type.accessor(unit)}, ${part.path}, address)`;
   const keep = `(spares.olds[spares.held - 1] ??= new ${unit.bind(ReplacedPartSnapshot, "OldValue")}(replaced, w, ${bits}, ${defineSnapshotReadTracker(unit)})).keep()`;
@@ -39,14 +39,14 @@ export function replacePartSource(unit: CodeUnit, type: AnyPlace, part: Replaced
 }
 
 const spareDraftsOf = (
-  replaced: CodeUnit["replaced"],
+  replaced: GeneratedCodeUnit["replaced"],
   make: (path: string, address: PackedAddress) => object,
   path: string,
   address: PackedAddress,
 ): RetiredDraftPool => new RetiredDraftPool(replaced, () => make(path, address));
 
 /** The name of a function `(word, mask)` that records a read of an old value. */
-const defineSnapshotReadTracker = (unit: CodeUnit): string =>
+const defineSnapshotReadTracker = (unit: GeneratedCodeUnit): string =>
   unit.define(
     ReplacedPartSnapshot,
     "lookAtOld",
@@ -55,7 +55,7 @@ const defineSnapshotReadTracker = (unit: CodeUnit): string =>
 
 /** An expression for what must be written to make `value` of the part with this `draft`; `undefined` if it is that part. */
 export function readAssignedValueSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   type: AnyPlace,
   value: string,
   draft: string,
@@ -67,14 +67,14 @@ export function readAssignedValueSource(
 
 /** A statement that writes a result of {@link readAssignedValueSource}. */
 export const writeAssignedValueSource = (
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   type: AnyPlace,
   taken: string,
   draft: string,
   address: string,
 ): string => `if (${taken} !== undefined) ${copierOf(unit, type).put}(${taken}, ${draft}, ${address});`;
 
-function copierOf(unit: CodeUnit, type: AnyPlace): { readonly take: string; readonly put: string } {
+function copierOf(unit: GeneratedCodeUnit, type: AnyPlace): { readonly take: string; readonly put: string } {
   const sources = (): ValueCopierCode => type.copier?.(unit) ?? copierViaPlainValue(unit, type);
   const key = unit.bind(type, "type");
   return {
@@ -92,7 +92,7 @@ function copierOf(unit: CodeUnit, type: AnyPlace): { readonly take: string; read
 }
 
 /** Copies any part by way of its plain value. */
-export function copierViaPlainValue(unit: CodeUnit, type: AnyPlace): ValueCopierCode {
+export function copierViaPlainValue(unit: GeneratedCodeUnit, type: AnyPlace): ValueCopierCode {
   const place = unit.bind(type, "type");
   const isOpen = type.opensIn(unit);
   return {

@@ -1,6 +1,6 @@
 /** Refuses the arguments that a method of a draft would ignore, as in `s.waiting.clear(1)`. */
 
-import type { CodeUnit } from "./code-unit.ts";
+import type { GeneratedCodeUnit } from "./code-unit.ts";
 import { requireAtMostArguments } from "./errors.ts";
 
 const ONE_TEST = { parameters: ["test"], advice: "join tests by && or ||" };
@@ -29,7 +29,7 @@ const FURTHER = ["further", "last"];
  * Source of a method's parameters, and of the start of its body. It names the further arguments, because `arguments`
  * would cost an allocation in each call until the method is optimized.
  */
-export function methodPrologueSource(unit: CodeUnit, method: Method, path = "this.$path"): string {
+export function methodPrologueSource(unit: GeneratedCodeUnit, method: Method, path = "this.$path"): string {
   const all = [...METHODS[method].parameters, ...FURTHER].join(", ");
   const refuse = unit.define(`surplus of ${method}`, "surplus", (name) => {
     const call = `${unit.bind(requireNoSurplus, "requireNoSurplus")}(path, "${method}", [${all}])`;

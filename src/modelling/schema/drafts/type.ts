@@ -9,7 +9,7 @@
 
 import { hashCons, pinHashConsedValue, registerCache } from "../plain/hash-consing.ts";
 import { isBoundless } from "./boundless.ts";
-import type { CodeUnit, Encodable } from "./code-unit.ts";
+import type { Encodable, GeneratedCodeUnit } from "./code-unit.ts";
 import { type BitAllocator, type BitPosition, bitsFor, type PackedAddress } from "./layout.ts";
 
 /** What scalars and places have in common. `V` is the value as plain data, and `D` is what an action body holds. */
@@ -219,10 +219,10 @@ export abstract class Scalar<V> implements Type<V>, Encodable<V> {
   }
 
   /** Source of the body of `function (value)` that returns the code, or −1 for a value outside the domain. */
-  abstract encoderSource(unit: CodeUnit): string;
+  abstract encoderSource(unit: GeneratedCodeUnit): string;
 
   /** Source of an expression that decodes the code `code`, itself a source. */
-  decoderSource(unit: CodeUnit, code: string): string {
+  decoderSource(unit: GeneratedCodeUnit, code: string): string {
     const table = unit.bind(this.#kept, "values");
     const type = unit.bind(this, "type");
     const known = this.#kept instanceof Map ? `${table}.get(code)` : `${table}[code]`;
@@ -253,19 +253,19 @@ export abstract class MutablePartType<V, D> implements Type<V, D> {
     return !this.isVolatile;
   }
   /** Generates a function `(path, address)` that creates a draft over the unit's words, and returns its name. */
-  abstract accessor(unit: CodeUnit): string;
+  abstract accessor(unit: GeneratedCodeUnit): string;
   /** Source that points `draft` at `address`, or retires it if there is none; see `replaced-parts.ts`. `gone` and `oldValue` are in scope. */
-  abstract retargetSource(unit: CodeUnit, draft: string, address?: string): string;
+  abstract retargetSource(unit: GeneratedCodeUnit, draft: string, address?: string): string;
   /** Whether the accessor creates an `UnpackedArray`, which hands out the draft when a body asks for it. */
-  opensIn(_unit: CodeUnit): boolean {
+  opensIn(_unit: GeneratedCodeUnit): boolean {
     return false;
   }
   /** Whether it is an `UnpackedArray`, or has one at any depth. */
-  holdsOpenArrays(unit: CodeUnit): boolean {
+  holdsOpenArrays(unit: GeneratedCodeUnit): boolean {
     return this.opensIn(unit);
   }
   /** How an assigned value is copied into the place, if there is a faster way than by {@link from} and {@link store}. */
-  copier?(unit: CodeUnit): ValueCopierCode;
+  copier?(unit: GeneratedCodeUnit): ValueCopierCode;
   /** Creates the same draft over plain data. It is slow and simple: the reference for the generated draft. */
   abstract plain(slot: ValueSlot<V>, path: string): D;
   /**

@@ -2,14 +2,14 @@ import { stringifyWithoutCycles } from "./plain-copy.ts";
 
 /** Serializes a document as indented JSON, with a final newline. */
 export function jsonText(document: object): string {
-  return [...jsonPieces(document)].join("");
+  return [...jsonTextChunks(document)].join("");
 }
 
 /** How many levels are serialized piece by piece: enough to reach the steps of a trace. */
 const PARTED_LEVELS = 7;
 
 /** The same text in pieces, because the length of a string is limited. */
-export function* jsonPieces(document: object): Generator<string, void, undefined> {
+export function* jsonTextChunks(document: object): Generator<string, void, undefined> {
   yield* parts(document, "", PARTED_LEVELS);
   yield "\n";
 }
@@ -46,7 +46,7 @@ function isWritten(whole: object, part: unknown): boolean {
 const PASSAGE_CHARACTERS = 2 ** 20;
 
 /** Joins small pieces of text into passages that are worth one write each. */
-export function* batchPieces(pieces: Iterable<string>): Generator<string, void, undefined> {
+export function* batchTextChunks(pieces: Iterable<string>): Generator<string, void, undefined> {
   let passage = "";
   for (const piece of pieces) {
     passage += piece;

@@ -10,7 +10,7 @@ import { isHashConsed } from "./hash-consing.ts";
  * `undefined` counts as absent. In an array of the state, the items before its first index become `null`.
  * @throws TypeError naming the part of `value` that JSON cannot represent
  */
-export function asJson<V>(value: V, path: string): V {
+export function toPlainJsonValue<V>(value: V, path: string): V {
   return plain(value, path) as V;
 }
 

@@ -27,13 +27,13 @@ function isSameFrom(start: number, a: readonly unknown[], b: readonly unknown[])
 }
 
 /** Like {@link hasSameJsonText}, but the order of an object's fields does not matter. A field that is `undefined` counts as absent. */
-export function isSameData(a: unknown, b: unknown): boolean {
+export function isSameJsonValue(a: unknown, b: unknown): boolean {
   if (a === b) return true;
   if (isJsonPrimitive(a) && isJsonPrimitive(b)) return false;
   if (Array.isArray(a) && Array.isArray(b)) {
     if (a.length !== b.length) return false;
     for (let i = sharedPrefixLength(a, b); i < a.length; i++)
-      if (!isSameData(a[i] ?? null, b[i] ?? null)) return false;
+      if (!isSameJsonValue(a[i] ?? null, b[i] ?? null)) return false;
     return true;
   }
   if (hasJson(a) || hasJson(b)) return isSameJson(a, b);
@@ -42,7 +42,7 @@ export function isSameData(a: unknown, b: unknown): boolean {
   let names = 0;
   for (const name of Object.keys(a)) {
     if (a[name] === undefined) continue;
-    if ((others[names] !== name && !isOwnEnumerableKey(b, name)) || !isSameData(a[name], b[name]))
+    if ((others[names] !== name && !isOwnEnumerableKey(b, name)) || !isSameJsonValue(a[name], b[name]))
       return false;
     names++;
   }
@@ -59,7 +59,7 @@ const hasJson = (value: unknown): boolean =>
 
 /** Compares values that choose their own JSON, as sets and lists of a state do. */
 const isSameJson = (a: unknown, b: unknown): boolean =>
-  isSameData(JSON.parse(JSON.stringify([a])), JSON.parse(JSON.stringify([b])));
+  isSameJsonValue(JSON.parse(JSON.stringify([a])), JSON.parse(JSON.stringify([b])));
 
 /** Whether a value is an object whose JSON is made of its fields. */
 function isRecord(value: unknown): value is { readonly [name: string]: unknown } {

@@ -1,7 +1,7 @@
 /** A method of a draft does what its arguments say, or refuses them. */
 
 import { describe, expect, test } from "vitest";
-import { runWithSignalsMuted } from "../drafts/alarm.ts";
+import { runDiscardingModelReports } from "../drafts/alarm.ts";
 import { equal } from "../equal.ts";
 import { array, bags, interned, list, messages, range, record, set } from "../schema.ts";
 import { Packed, Plain } from "./fixtures/packed.ts";
@@ -32,7 +32,7 @@ describe.each<[string, () => unknown]>([
 ])("a %s draft", (_, make) => {
   /** Runs code that the types would not allow. */
   const run = (code: string): unknown =>
-    runWithSignalsMuted(() => new Function("s", "equal", code)(make(), equal));
+    runDiscardingModelReports(() => new Function("s", "equal", code)(make(), equal));
 
   test.each([
     [

@@ -6,13 +6,13 @@ import { equal } from "../equal.ts";
 import { array, interned, list, range, record, sequence } from "../schema.ts";
 import type { Cells } from "../types/array.ts";
 import type { ListDraft } from "../types/list.ts";
-import { RecordPlace } from "../types/record.ts";
+import { MutableRecordType } from "../types/record.ts";
 import { describeIdioms, drafts } from "./fixtures/idioms.ts";
 
 test.each(Object.entries(drafts))(
   "an array whose indices begin above 0 refuses a loop from index 0, in %s",
   (_, draftOf) => {
-    const type = new RecordPlace({ xs: array(range(1, 2), range(0, 3)), zero: array(2, range(0, 3)) });
+    const type = new MutableRecordType({ xs: array(range(1, 2), range(0, 3)), zero: array(2, range(0, 3)) });
     const { xs, zero } = draftOf(type as never, { xs: [3, 1], zero: [3, 1] }) as {
       readonly [name: string]: Cells<number>;
     };
@@ -24,7 +24,7 @@ test.each(Object.entries(drafts))(
 );
 
 test("in a strict draft, an array that begins above 0 refuses Object.values and array methods", () => {
-  const type = new RecordPlace({ xs: array(range(1, 2), range(0, 3)) });
+  const type = new MutableRecordType({ xs: array(range(1, 2), range(0, 3)) });
   const draft = drafts["a replay"](type as never, { xs: [3, 1] });
   const { xs } = strictDraft(type, draft, {}) as { readonly xs: Cells<number> & readonly number[] };
   for (const look of [
@@ -39,7 +39,7 @@ test("in a strict draft, an array that begins above 0 refuses Object.values and 
 test.each(Object.entries(drafts))(
   "Negative positions in lists and negative indices of arrays work in %s",
   (_, draftOf) => {
-    const type = new RecordPlace({ log: list(range(0, 3), 3), xs: array(range(-1, 1), range(0, 3)) });
+    const type = new MutableRecordType({ log: list(range(0, 3), 3), xs: array(range(-1, 1), range(0, 3)) });
     const { log, xs } = draftOf(type as never, { log: [3, 1], xs: [1, 2, 3] }) as {
       readonly log: ListDraft<number>;
       readonly xs: Cells<number>;

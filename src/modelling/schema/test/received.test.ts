@@ -1,16 +1,16 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Domain } from "../domain.ts";
-import { CodeUnit } from "../drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import type { PackedAddress } from "../drafts/layout.ts";
 import type { AnySchemaType } from "../drafts/type.ts";
 import type { Head } from "../heads.ts";
 import { asDomain, ComputedDomain, elementOf, FilteredDomain, received } from "../received.ts";
 import { bags, channels, node, range, record, set } from "../schema.ts";
-import { ListPlace } from "../types/list.ts";
-import { fieldAddress, RecordPlace } from "../types/record.ts";
-import { NestedArrayPlace } from "../types/rows.ts";
-import { SetPlace } from "../types/set.ts";
+import { MutableListType } from "../types/list.ts";
+import { fieldAddress, MutableRecordType } from "../types/record.ts";
+import { MutableNestedArrayType } from "../types/rows.ts";
+import { MutableSetType } from "../types/set.ts";
 import { Packed, Plain } from "./fixtures/packed.ts";
 import { scalars } from "./fixtures/scalars.ts";
 import { states } from "./fixtures/states.ts";
@@ -21,7 +21,7 @@ function looped(
   domain: Domain<unknown>,
   address: PackedAddress,
 ): [code: number, value: unknown][] {
-  const unit = new CodeUnit(packed.words);
+  const unit = new GeneratedCodeUnit(packed.words);
   const root = unit.bind(packed.address as object, "address");
   const loop = domain.loopSource(unit, "w", address, (code, value) => `found.push([${code}, ${value}]);`);
   const accessor = packed.type.accessor(unit);
@@ -36,12 +36,12 @@ function domainsIn(
   address: PackedAddress,
   value: unknown,
 ): [Domain<unknown>, PackedAddress, unknown][] {
-  if (type instanceof SetPlace) return [[elementOf(type), address, value]];
-  if (type instanceof NestedArrayPlace) {
-    const isMesh = type.row instanceof NestedArrayPlace && type.row.row instanceof ListPlace;
+  if (type instanceof MutableSetType) return [[elementOf(type), address, value]];
+  if (type instanceof MutableNestedArrayType) {
+    const isMesh = type.row instanceof MutableNestedArrayType && type.row.row instanceof MutableListType;
     return isMesh ? [[received(type as never) as Domain<unknown>, address, value]] : [];
   }
-  if (!(type instanceof RecordPlace)) return [];
+  if (!(type instanceof MutableRecordType)) return [];
   return type.fields.flatMap(([name, field]) =>
     domainsIn(field, fieldAddress(address, name), (value as { [field: string]: unknown })[name]),
   );

@@ -14,7 +14,7 @@ import {
   sequence,
   set,
 } from "../schema.ts";
-import { sizeGaugeOf } from "../sizes.ts";
+import { packedSizeMeasurerOf } from "../sizes.ts";
 
 const member = node(3);
 const large = range(10, 1000);
@@ -26,7 +26,7 @@ function sizesIn(type: ReturnType<typeof record>, value: object): string[] {
   const words = new Int32Array(space.words);
   type.store(words, address, value as never, "");
   const sizes: string[] = [];
-  sizeGaugeOf(type, 100)?.(words, address, ({ field, unit, least, most }, size) => {
+  packedSizeMeasurerOf(type, 100)?.(words, address, ({ field, unit, least, most }, size) => {
     sizes.push(`${field}: ${size} ${unit}, ${least}..${most}`);
   });
   return sizes;
@@ -90,6 +90,6 @@ describe("the sizes in a state", () => {
       node: option(node(200)),
       votes: set(record({ from: member, ballot: range(0, 99), for: range(0, 1) })),
     });
-    expect(sizeGaugeOf(type, 100)).toBeUndefined();
+    expect(packedSizeMeasurerOf(type, 100)).toBeUndefined();
   });
 });

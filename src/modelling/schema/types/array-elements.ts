@@ -1,9 +1,9 @@
 /** The elements of an array, whose indices need not start at 0: their properties in a draft, their paths and their text. */
 
 import {
-  assignedElements,
   collectionPrototype,
   defineHiddenProperty,
+  elementsOfAssignedIterable,
   sealCollectionDraft,
 } from "../drafts/collection.ts";
 import { OutOfRange, StateMisuse } from "../drafts/errors.ts";
@@ -63,7 +63,7 @@ export function belowRangeIndexDescriptors(
 
 /** The elements of a value that a body assigns to a whole array: another array's draft, or plain data. */
 export function assignedArrayElements(index: RangeType, given: unknown, path: string): unknown[] {
-  const all = assignedElements(given, path);
+  const all = elementsOfAssignedIterable(given, path);
   const elements = all.length === index.size ? all : all.slice(Math.max(0, index.low));
   if (elements.length !== index.size)
     throw new OutOfRange(`${path}.length`, elements.length, `${index.size}`);

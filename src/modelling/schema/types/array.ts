@@ -1,6 +1,6 @@
 /** Fixed arrays of values, indexed by nodes, a range, or 0 … n−1. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { defineHiddenProperty } from "../drafts/collection.ts";
 import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
 import { retargetUnpackedArraySource, throwArrayLengthChanged } from "../drafts/open-arrays.ts";
@@ -31,7 +31,7 @@ export interface Cells<V> extends Iterable<V> {
 }
 
 /** An array of values, packed one after another. */
-export class ScalarArrayPlace<V> extends MutablePartType<readonly V[], Cells<V>> {
+export class MutableScalarArrayType<V> extends MutablePartType<readonly V[], Cells<V>> {
   readonly index: RangeType;
   readonly item: Scalar<V>;
   readonly #run: PackedCodes;
@@ -89,15 +89,15 @@ export class ScalarArrayPlace<V> extends MutablePartType<readonly V[], Cells<V>>
     return printElements(this.index, value, this.item);
   }
 
-  override opensIn(unit: CodeUnit): boolean {
+  override opensIn(unit: GeneratedCodeUnit): boolean {
     return unit.opensArrays && this.index.low >= 0 && this.index.size <= MAX_OPEN && isSimple(this.item);
   }
 
-  accessor(unit: CodeUnit): string {
+  accessor(unit: GeneratedCodeUnit): string {
     return this.opensIn(unit) ? this.#openAccessor(unit) : this.#methodsAccessor(unit);
   }
 
-  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
+  retargetSource(unit: GeneratedCodeUnit, draft: string, address?: string): string {
     const aim = `${draft}.o = ${retargetAddressSource(address, "word")};`;
     // A retired open array keeps its values, and only a later change has to be packed.
     return this.opensIn(unit)
@@ -106,7 +106,7 @@ export class ScalarArrayPlace<V> extends MutablePartType<readonly V[], Cells<V>>
   }
 
   /** The accessor that gives bodies an ordinary array of decoded values; see `open-arrays.ts`. */
-  #openAccessor(unit: CodeUnit): string {
+  #openAccessor(unit: GeneratedCodeUnit): string {
     const run = this.#run;
     const first = this.index.low;
     const codes = Array.from({ length: this.index.size }, (_, i) => i);
@@ -159,7 +159,7 @@ export class ScalarArrayPlace<V> extends MutablePartType<readonly V[], Cells<V>>
     );
   }
 
-  #methodsAccessor(unit: CodeUnit): string {
+  #methodsAccessor(unit: GeneratedCodeUnit): string {
     const position = unit.encode(this.index, "i", "index", 'this.$path + ".index"');
     const path = `${unit.bind(elementPath, "elementPath")}(this.$path, ${unit.bind(this.index, "index")}, i)`;
     const run = this.#run;

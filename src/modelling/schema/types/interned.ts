@@ -7,12 +7,12 @@ import { addressSpaceLimit } from "../../../base/address-space.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hashText } from "../../../base/hash-text.ts";
 import { recordPendingError } from "../drafts/alarm.ts";
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import { hashConsJson, isHashConsed } from "../plain/hash-consing.ts";
-import { asJson } from "../plain/json.ts";
-import { hasSameJsonText, isSameData } from "../plain/same.ts";
+import { toPlainJsonValue } from "../plain/json.ts";
+import { hasSameJsonText, isSameJsonValue } from "../plain/same.ts";
 import type { NodeType } from "./values.ts";
 
 /** The total length of JSON text that one dictionary can hold, in characters. */
@@ -274,7 +274,7 @@ export class InternedType<V> extends Scalar<V> {
   /** Converts a value to the immutable form in which it is stored. */
   protected plain(value: V): V {
     try {
-      return deepFreeze(asJson(value, "the value") as V);
+      return deepFreeze(toPlainJsonValue(value, "the value") as V);
     } catch (error) {
       throw recordPendingError(error as Error);
     }
@@ -315,7 +315,7 @@ export class InternedType<V> extends Scalar<V> {
       const renamed = this.encode(this.#renamed(value, image), "");
       // A rename that loses a part of a value would merge states that differ.
       const back = this.#renamed(this.decode(renamed), inverse);
-      if (!isSameData(value, back))
+      if (!isSameJsonValue(value, back))
         throw new BrokenRename(value, `cannot be undone: it comes back as ${JSON.stringify(back)}`);
       if (hasSameJsonText(value, back)) origins[renamed] = number;
       return renamed;
@@ -351,7 +351,7 @@ export class InternedType<V> extends Scalar<V> {
     return this.dictionary.textOf(a) < this.dictionary.textOf(b) ? -1 : 1;
   }
 
-  encoderSource(unit: CodeUnit): string {
+  encoderSource(unit: GeneratedCodeUnit): string {
     return `return ${unit.bind(this, "type")}.numberOf(value);`;
   }
 

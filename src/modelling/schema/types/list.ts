@@ -1,9 +1,9 @@
 /** Lists that are changed in place, and FIFO channels made of them. For short immutable sequences see `sequence`. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import {
-  assignedElements,
   createCollectionDraft,
+  elementsOfAssignedIterable,
   listPrototype,
   type MutatorResult,
   requireSingleArgument,
@@ -33,7 +33,7 @@ export interface ListDraft<V> extends Iterable<V> {
 /** A channel that neither loses, duplicates nor reorders; faults that do are actions of the model. */
 export type Fifo<V> = Omit<ListDraft<V>, "push"> & { send(message: V): void };
 
-export class ListPlace<V, D> extends MutablePartType<readonly V[], D> {
+export class MutableListType<V, D> extends MutablePartType<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly max: number;
   readonly #length: PackedCodes;
@@ -125,7 +125,7 @@ export class ListPlace<V, D> extends MutablePartType<readonly V[], D> {
     return `if (${count} > 0) { const head = ${first}; ${body("head")} }`;
   }
 
-  accessor(unit: CodeUnit): string {
+  accessor(unit: GeneratedCodeUnit): string {
     const { item, max } = this;
     const length = this.#length.readSource("w", "this.lo", "this.lb", "0");
     const read = (i: string): string => this.#items.readSource("w", "this.o", "this.b", i);
@@ -208,7 +208,7 @@ export class ListPlace<V, D> extends MutablePartType<readonly V[], D> {
     );
   }
 
-  retargetSource(_unit: CodeUnit, draft: string, address?: string): string {
+  retargetSource(_unit: GeneratedCodeUnit, draft: string, address?: string): string {
     return `${draft}.lo = ${retargetAddressSource(address, "length.word")}; ${draft}.o = ${retargetAddressSource(address, "items.word")};`;
   }
 
@@ -255,7 +255,7 @@ export class ListPlace<V, D> extends MutablePartType<readonly V[], D> {
   }
 
   from(given: unknown, path: string): readonly V[] {
-    const items = assignedElements(given, path);
+    const items = elementsOfAssignedIterable(given, path);
     if (items.length > this.max) throw this.#badLength(path, items.length);
     return items.map((item, i) => this.item.taken(item as V, `${path}[${i}]`));
   }

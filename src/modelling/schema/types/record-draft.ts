@@ -1,6 +1,6 @@
 /** Generates the draft of a record in a packed state: an object with an accessor for each field. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import type { PackedAddress } from "../drafts/layout.ts";
 import {
   readAssignedValueSource,
@@ -16,7 +16,7 @@ import {
 } from "../drafts/type.ts";
 import { type ConstantFields, defineConstantFields, recordPrototype } from "../drafts/unknown-names.ts";
 
-/** What this file needs of a `RecordPlace`, which documents the members. */
+/** What this file needs of a `MutableRecordType`, which documents the members. */
 interface RecordType extends MutablePartType<object, unknown> {
   readonly fields: readonly (readonly [string, AnySchemaType])[];
   readonly names: readonly string[];
@@ -24,7 +24,11 @@ interface RecordType extends MutablePartType<object, unknown> {
 }
 
 /** See `MutablePartType.accessor`. */
-export function recordDraftSource(unit: CodeUnit, record: RecordType, constants: ConstantFields): string {
+export function recordDraftSource(
+  unit: GeneratedCodeUnit,
+  record: RecordType,
+  constants: ConstantFields,
+): string {
   return unit.define(record, "record", (name) => {
     const hidden = record.fields.flatMap(([field, type]) => hiddenSource(unit, field, type));
     if (unit.keepsOldValues) hidden.push(["$old", "undefined"]);
@@ -56,7 +60,11 @@ export function recordDraftSource(unit: CodeUnit, record: RecordType, constants:
 }
 
 /** The hidden properties that a draft needs for a field, with the sources of their values. */
-function hiddenSource(unit: CodeUnit, field: string, type: AnySchemaType): [name: string, value: string][] {
+function hiddenSource(
+  unit: GeneratedCodeUnit,
+  field: string,
+  type: AnySchemaType,
+): [name: string, value: string][] {
   if (type instanceof Scalar)
     return [
       [`o$${field}`, `address.${field}.word`],
@@ -69,12 +77,12 @@ function hiddenSource(unit: CodeUnit, field: string, type: AnySchemaType): [name
   ];
 }
 
-const accessorSource = (unit: CodeUnit, field: string, type: AnySchemaType): string =>
+const accessorSource = (unit: GeneratedCodeUnit, field: string, type: AnySchemaType): string =>
   type instanceof Scalar ? valueAccessorSource(unit, field, type) : placeAccessorSource(unit, field, type);
 
 const REFUSE_RETIRED = `if (this.$old !== undefined) replaced.interrupt("keepsReplaced");`;
 
-function valueAccessorSource(unit: CodeUnit, field: string, type: Scalar<unknown>): string {
+function valueAccessorSource(unit: GeneratedCodeUnit, field: string, type: Scalar<unknown>): string {
   const mask = 2 ** type.bits - 1;
   const [word, shift] = [`this.o$${field}`, `this.b$${field}`];
   const bits = `${mask} << ${shift}`;
@@ -91,7 +99,11 @@ function valueAccessorSource(unit: CodeUnit, field: string, type: Scalar<unknown
   return `get ${field}() { ${get} }, set ${field}(value) { ${unit.keepsOldValues ? REFUSE_RETIRED : ""} ${set} }`;
 }
 
-function placeAccessorSource(unit: CodeUnit, field: string, type: MutablePartType<unknown, unknown>): string {
+function placeAccessorSource(
+  unit: GeneratedCodeUnit,
+  field: string,
+  type: MutablePartType<unknown, unknown>,
+): string {
   const [draft, address] = [`this.d$${field}`, `this.a$${field}`];
   const path = `join(this.$path, "${field}")`;
   // A nested record has the old value too. An open array may have changes that the old value lacks.
@@ -110,7 +122,7 @@ function placeAccessorSource(unit: CodeUnit, field: string, type: MutablePartTyp
 
 /** See `MutablePartType.retargetSource`. */
 export function retargetRecordSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   record: RecordType,
   draft: string,
   address?: string,
@@ -127,7 +139,7 @@ export function retargetRecordSource(
 }
 
 /** Copies a value field by field. */
-export function recordCopier(unit: CodeUnit, record: RecordType): ValueCopierCode {
+export function recordCopier(unit: GeneratedCodeUnit, record: RecordType): ValueCopierCode {
   const takes = record.fields.map(([name, type]) =>
     type instanceof Scalar
       ? `value.${name}`
@@ -179,7 +191,7 @@ class Eraser {
 }
 
 /** Source of the method `$forget` of a record's draft. */
-function forgetSource(unit: CodeUnit, type: AnySchemaType): string {
+function forgetSource(unit: GeneratedCodeUnit, type: AnySchemaType): string {
   // A watcher learns which elements of a set are read only from the set's draft.
   const reads = unit.watcher
     ? `if (this.$eraser.reads.length > 0) ${unit.bind(type, "type")}.from(this, this.$path);`

@@ -1,6 +1,6 @@
 /** Records and messages as immutable values. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { findUnknownField, joinFieldPath, noSuchFieldError, OutOfRange } from "../drafts/errors.ts";
 import { Scalar } from "../drafts/type.ts";
 import { isHashConsed } from "../plain/hash-consing.ts";
@@ -168,7 +168,7 @@ export class RecordValueType<V extends object> extends Scalar<V> {
     return `${this.tag ?? ""}{${this.fields.map(([name, type]) => `${name}: ${type.print(value[name as keyof V])}`).join(", ")}}`;
   }
 
-  encoderSource(unit: CodeUnit): string {
+  encoderSource(unit: GeneratedCodeUnit): string {
     const digits = this.fields.map(
       ([name, field], i) => `const digit${i} = ${unit.encoder(field)}(value[${JSON.stringify(name)}]);
         if (digit${i} < 0) return -1;
@@ -245,7 +245,7 @@ export class VariantType<V extends { readonly type: string }> extends Scalar<V> 
     return this.variants.get(value.type)!.record.print(value);
   }
 
-  encoderSource(unit: CodeUnit): string {
+  encoderSource(unit: GeneratedCodeUnit): string {
     const cases = [...this.variants].map(
       ([type, { record, base }]) => `if (type === ${JSON.stringify(type)}) {
         const code = ${unit.encoder(record)}(value);

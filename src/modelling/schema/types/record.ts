@@ -1,7 +1,7 @@
 /** Records: named fields, as a place (`s.leader.ballot = 2`) or, where another type holds them, as a value. */
 
 import { recordPendingError } from "../drafts/alarm.ts";
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { defineHiddenProperty } from "../drafts/collection.ts";
 import {
   findUnknownField,
@@ -23,7 +23,7 @@ import {
 import { type ConstantFields, defineConstantFields } from "../drafts/unknown-names.ts";
 import { recordCopier, recordDraftSource, retargetRecordSource } from "./record-draft.ts";
 import { RecordValueType } from "./record-values.ts";
-import { asScalar, type NodeType, Volatile } from "./values.ts";
+import { asScalar, type NodeType, VolatileFieldMarker } from "./values.ts";
 import { InternedWideType, internTypeIfWide } from "./wide.ts";
 
 interface RecordOptions {
@@ -38,7 +38,7 @@ interface RecordOptions {
 /** The name of the field of the state that counts faults. */
 export const FAULT_COUNTS_FIELD = "spent";
 
-export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
+export class MutableRecordType<V extends object, D> extends MutablePartType<V, D> {
   readonly fields: readonly (readonly [string, AnySchemaType])[];
   /** Their names. */
   readonly names: readonly string[];
@@ -55,7 +55,7 @@ export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
   #value: RecordValueType<V> | undefined;
 
   constructor(
-    fields: { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> },
+    fields: { readonly [name: string]: AnySchemaType | VolatileFieldMarker<AnySchemaType> },
     { isByNode = false, areObjects = false, nodes, unlisted = [], constants = {} }: RecordOptions = {},
   ) {
     super();
@@ -70,7 +70,10 @@ export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
       if (!/^[a-z_]\w*$/i.test(name) || name in Object.prototype)
         throw new RangeError(`${JSON.stringify(name)} is not a name for a field`);
     }
-    this.fields = entries.map(([name, field]) => [name, field instanceof Volatile ? field.type : field]);
+    this.fields = entries.map(([name, field]) => [
+      name,
+      field instanceof VolatileFieldMarker ? field.type : field,
+    ]);
     for (const [name, type] of this.fields) {
       if (!(type instanceof Scalar || type instanceof MutablePartType))
         throw new TypeError(`field ${name} has no type: write range(0, 9), flag(), set(…)`);
@@ -81,7 +84,9 @@ export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
     ]);
     this.names = entries.map(([name]) => name);
     this.keys = this.names.filter((name) => !unlisted.includes(name));
-    this.#volatile = new Set(entries.filter(([, field]) => field instanceof Volatile).map(([name]) => name));
+    this.#volatile = new Set(
+      entries.filter(([, field]) => field instanceof VolatileFieldMarker).map(([name]) => name),
+    );
   }
 
   /** Whether some field is lost in a crash, at any depth. */
@@ -95,25 +100,28 @@ export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
   }
 
   /** A record with more fields after these. If {@link FAULT_COUNTS_FIELD} is one of them, it is no key of a draft: no model has declared it. */
-  with(fields: { readonly [name: string]: AnySchemaType }, constants?: ConstantFields): RecordPlace<V, D> {
+  with(
+    fields: { readonly [name: string]: AnySchemaType },
+    constants?: ConstantFields,
+  ): MutableRecordType<V, D> {
     return this.withUnlisted(fields, [FAULT_COUNTS_FIELD], constants);
   }
 
   /** A record with more fields after these, of which those in `names` are no keys of a draft. */
   withUnlisted(
-    fields: { readonly [name: string]: AnySchemaType | Volatile<AnySchemaType> },
+    fields: { readonly [name: string]: AnySchemaType | VolatileFieldMarker<AnySchemaType> },
     names = Object.keys(fields),
     constants = this.#constants,
-  ): RecordPlace<V, D> {
+  ): MutableRecordType<V, D> {
     const marked = this.fields.map(([name, type]) => [
       name,
-      this.#volatile.has(name) ? new Volatile(type) : type,
+      this.#volatile.has(name) ? new VolatileFieldMarker(type) : type,
     ]);
     const unlisted = [
       ...this.names.filter((name) => !this.keys.includes(name)),
       ...names.filter((name) => name in fields),
     ];
-    return new RecordPlace({ ...Object.fromEntries(marked), ...fields }, { unlisted, constants });
+    return new MutableRecordType({ ...Object.fromEntries(marked), ...fields }, { unlisted, constants });
   }
 
   asScalar(): Scalar<V> {
@@ -158,19 +166,19 @@ export class RecordPlace<V extends object, D> extends MutablePartType<V, D> {
     return `{${this.fields.map(([name, type]) => `${name}: ${type.print(value[name as keyof V])}`).join(", ")}}`;
   }
 
-  accessor(unit: CodeUnit): string {
+  accessor(unit: GeneratedCodeUnit): string {
     return recordDraftSource(unit, this, this.#constants);
   }
 
-  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
+  retargetSource(unit: GeneratedCodeUnit, draft: string, address?: string): string {
     return retargetRecordSource(unit, this, draft, address);
   }
 
-  override holdsOpenArrays(unit: CodeUnit): boolean {
+  override holdsOpenArrays(unit: GeneratedCodeUnit): boolean {
     return this.fields.some(([, type]) => type instanceof MutablePartType && type.holdsOpenArrays(unit));
   }
 
-  override copier(unit: CodeUnit): ValueCopierCode {
+  override copier(unit: GeneratedCodeUnit): ValueCopierCode {
     return recordCopier(unit, this);
   }
 

@@ -1,8 +1,8 @@
 /** Fixed arrays of places, such as records, sets or other arrays. Their elements are called rows. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { defineHiddenProperty } from "../drafts/collection.ts";
-import { guardedArrayOf } from "../drafts/guarded-arrays.ts";
+import { guardedDraftArrayOf } from "../drafts/guarded-arrays.ts";
 import type { BitAllocator, PackedAddress } from "../drafts/layout.ts";
 import { retargetUnpackedArraySource } from "../drafts/open-arrays.ts";
 import { ReplaceablePlainPart } from "../drafts/plain-part.ts";
@@ -27,7 +27,7 @@ export interface NestedArrayDraft<D> extends ReadonlyArray<D> {
 }
 
 /** An array of places: an ordinary array of their drafts, whose indices are the values of the index type. */
-export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], NestedArrayDraft<D>> {
+export class MutableNestedArrayType<V, D> extends MutablePartType<readonly V[], NestedArrayDraft<D>> {
   readonly index: RangeType;
   readonly row: MutablePartType<V, D>;
 
@@ -85,15 +85,15 @@ export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], Nested
     return printElements(this.index, value, this.row);
   }
 
-  override opensIn(unit: CodeUnit): boolean {
+  override opensIn(unit: GeneratedCodeUnit): boolean {
     return this.row.opensIn(unit);
   }
 
-  override holdsOpenArrays(unit: CodeUnit): boolean {
+  override holdsOpenArrays(unit: GeneratedCodeUnit): boolean {
     return this.row.holdsOpenArrays(unit);
   }
 
-  accessor(unit: CodeUnit): string {
+  accessor(unit: GeneratedCodeUnit): string {
     const row = this.row.accessor(unit);
     const place = unit.bind(elementPath, "elementPath");
     const index = unit.bind(this.index, "index");
@@ -132,7 +132,7 @@ export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], Nested
   }
 
   /** The statements of an `ArrayElementReplacer`. The array's `path`, `address` and `spares` are in scope. */
-  #replaceRowSource(unit: CodeUnit): string {
+  #replaceRowSource(unit: GeneratedCodeUnit): string {
     const replace = replacePartSource(unit, this.row, {
       draft: "guarded.parts[at]",
       address: "addresses[i]",
@@ -144,10 +144,10 @@ export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], Nested
   }
 
   /** Copies a value row by row. */
-  override copier(unit: CodeUnit): ValueCopierCode {
+  override copier(unit: GeneratedCodeUnit): ValueCopierCode {
     if (this.opensIn(unit)) return copierViaPlainValue(unit, this);
     const { low, size } = this.index;
-    const path = `${unit.bind(guardedArrayOf, "guardOf")}(draft).path`;
+    const path = `${unit.bind(guardedDraftArrayOf, "guardOf")}(draft).path`;
     const checked = `${unit.bind(assignedArrayElements, "rowsFrom")}(${unit.bind(this.index, "index")}, value, ${path})`;
     const row = `draft[i + ${low}]`;
     return {
@@ -158,12 +158,12 @@ export class NestedArrayPlace<V, D> extends MutablePartType<readonly V[], Nested
     };
   }
 
-  retargetSource(unit: CodeUnit, draft: string, address?: string): string {
+  retargetSource(unit: GeneratedCodeUnit, draft: string, address?: string): string {
     const i = unit.fresh("i");
     const isOpen = this.opensIn(unit);
     const row = isOpen ? `${draft}.rows[${i}]` : `${draft}[${i} + ${this.index.low}]`;
     return `for (let ${i} = 0; ${i} < ${this.index.size}; ${i}++) { ${this.row.retargetSource(unit, row, address && `${address}[${i}]`)} }
-      ${isOpen ? retargetUnpackedArraySource(draft, address) : `${unit.bind(guardedArrayOf, "guardOf")}(${draft}).isRetired = ${address === undefined};`}`;
+      ${isOpen ? retargetUnpackedArraySource(draft, address) : `${unit.bind(guardedDraftArrayOf, "guardOf")}(${draft}).isRetired = ${address === undefined};`}`;
   }
 
   plain(slot: ValueSlot<readonly V[]>, path: string): NestedArrayDraft<D> {

@@ -1,26 +1,26 @@
 /** `match`, which finds the first record or message of a set that has the fields of a *pattern*. */
 
-import { type CodeUnit, throwNotMatchableByFields } from "../drafts/code-unit.ts";
-import { describeKind, joinFieldPath, StateMisuse } from "../drafts/errors.ts";
+import { type GeneratedCodeUnit, throwNotMatchableByFields } from "../drafts/code-unit.ts";
+import { joinFieldPath, StateMisuse, valueKindInWords } from "../drafts/errors.ts";
 import { MAX_SCALAR_DOMAIN_SIZE, type Scalar } from "../drafts/type.ts";
-import { isSameData } from "../plain/same.ts";
+import { isSameJsonValue } from "../plain/same.ts";
 import { hasField, RecordValueType } from "./record-values.ts";
 import type { SetStorage } from "./set-storage.ts";
-import { canonicalValue, containsInternedJson, unwrapWide } from "./wide.ts";
+import { canonicalValue, containsInternedJson, unwrapInternedWideType } from "./wide.ts";
 
 type Fields = { readonly [name: string]: unknown };
 
 /** A test for the plain elements that match.  @throws TypeError or OutOfRange for a wrong pattern */
 export function elementMatcher<V>(item: Scalar<V>, pattern: unknown, path: string): (element: V) => boolean {
   requirePattern(pattern, path);
-  const record = unwrapWide(item);
+  const record = unwrapInternedWideType(item);
   if (!(record instanceof RecordValueType)) throwNotMatchableByFields(path);
   const given = record.fields
     .filter(([name]) => hasField(pattern, name))
     .map(([name, type]) => [name, soughtIn(type, pattern[name], joinFieldPath(path, name))] as const);
   const wrong = record.misnamed(pattern, path);
   if (wrong !== undefined) throw wrong;
-  return (element) => given.every(([name, sought]) => isSameData((element as Fields)[name], sought));
+  return (element) => given.every(([name, sought]) => isSameJsonValue((element as Fields)[name], sought));
 }
 
 /** A field of a pattern, in the form that elements have. */
@@ -35,14 +35,14 @@ function soughtIn(type: Scalar<unknown>, value: unknown, path: string): unknown 
 function requirePattern(pattern: unknown, path: string): asserts pattern is Fields {
   const isObject = typeof pattern === "object" && pattern !== null;
   if (isObject && !(Symbol.iterator in pattern)) return;
-  const kind = isObject ? "a collection" : describeKind(pattern);
+  const kind = isObject ? "a collection" : valueKindInWords(pattern);
   throw new StateMisuse(
     `${path}.match takes fields, such as { x: 1 }, and got ${kind}; find takes a function`,
   );
 }
 
 /** Source that checks the kind of the pattern `fields`. */
-export const checkPatternKindSource = (unit: CodeUnit): string =>
+export const checkPatternKindSource = (unit: GeneratedCodeUnit): string =>
   `if (typeof fields !== "object" || fields === null || (checks.names && Symbol.iterator in fields))
     ${unit.bind(requirePattern, "requirePattern")}(fields, this.$path);`;
 
@@ -55,11 +55,11 @@ interface Loops {
 
 /** Source of `match` for the pattern `fields`. */
 export function setMatchMethodSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   item: Scalar<unknown>,
   { storage, each }: Loops,
 ): string {
-  const record = unwrapWide(item);
+  const record = unwrapInternedWideType(item);
   if (!(record instanceof RecordValueType)) return "unmatched(this.$path);";
   const search =
     record === item && !containsInternedJson(item)
@@ -80,7 +80,7 @@ function sourcesOf({ fields }: RecordValueType<object>) {
 }
 
 /** The given leading fields select a range of codes; the others are compared as digits of each code. */
-function byDigitsSource(unit: CodeUnit, item: RecordValueType<object>, storage: SetStorage): string {
+function byDigitsSource(unit: GeneratedCodeUnit, item: RecordValueType<object>, storage: SetStorage): string {
   const places = sourcesOf(item).map((place, i) => ({
     ...place,
     weight: item.fields.slice(i + 1).reduce((product, [, { size }]) => product * size, 1),
@@ -107,8 +107,8 @@ function byDigitsSource(unit: CodeUnit, item: RecordValueType<object>, storage: 
 }
 
 /** For elements whose codes do not tell their fields. Equal values are one object, unless they hold JSON. */
-function byValuesSource(unit: CodeUnit, item: Scalar<unknown>, each: Loops["each"]): string {
-  const places = sourcesOf(unwrapWide(item) as RecordValueType<object>);
+function byValuesSource(unit: GeneratedCodeUnit, item: Scalar<unknown>, each: Loops["each"]): string {
+  const places = sourcesOf(unwrapInternedWideType(item) as RecordValueType<object>);
   const take = places.map(({ type, isGiven, given, path, sought }) => {
     const assign =
       type.size <= MAX_SCALAR_DOMAIN_SIZE
@@ -118,7 +118,7 @@ function byValuesSource(unit: CodeUnit, item: Scalar<unknown>, each: Loops["each
   });
   const tests = places.map(({ type, key, sought }) => {
     const isEqual = containsInternedJson(type)
-      ? `${unit.bind(isSameData, "isSameData")}(value[${key}], ${sought})`
+      ? `${unit.bind(isSameJsonValue, "isSameData")}(value[${key}], ${sought})`
       : `value[${key}] === ${sought}`;
     return `(${sought} === undefined || ${isEqual})`;
   });
@@ -128,8 +128,8 @@ function byValuesSource(unit: CodeUnit, item: Scalar<unknown>, each: Loops["each
 }
 
 /** Source that counts the names in a pattern. A mismatch means a wrong name or a draft, so the full check then runs. */
-export function checkPatternFieldsSource(unit: CodeUnit, item: Scalar<unknown>): string {
-  const record = unwrapWide(item);
+export function checkPatternFieldsSource(unit: GeneratedCodeUnit, item: Scalar<unknown>): string {
+  const record = unwrapInternedWideType(item);
   if (!(record instanceof RecordValueType)) return "";
   const hasTag = `("type" in fields && fields.type === ${JSON.stringify(record.tag)})`;
   const given = [hasTag, ...sourcesOf(record).map(({ isGiven }) => `(${isGiven})`)].join(" + ");

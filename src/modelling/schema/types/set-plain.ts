@@ -6,11 +6,11 @@ import { throwCapacityExceeded, throwMessageNotInFlight } from "../drafts/code-u
 import { requireSingleArgument } from "../drafts/collection.ts";
 import { rejectExtraArguments } from "../drafts/surplus.ts";
 import type { Scalar, ValueSlot } from "../drafts/type.ts";
-import { isSameData } from "../plain/same.ts";
+import { isSameJsonValue } from "../plain/same.ts";
 import type { Elements } from "./set-drafts.ts";
 import { elementMatcher } from "./set-match.ts";
 
-/** What the methods need of the set's type; `SetPlace` documents the members. */
+/** What the methods need of the set's type; `MutableSetType` documents the members. */
 interface SetType<V> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
@@ -21,10 +21,10 @@ interface SetType<V> {
 
 /** The first of `elements` that equals `value` as data; else `value` itself. */
 export const findEqualElement = <V>(elements: readonly V[], value: V): V =>
-  elements.find((element) => isSameData(element, value)) ?? value;
+  elements.find((element) => isSameJsonValue(element, value)) ?? value;
 
 /** The methods of the draft.  @param whole gives the draft itself, which `add` returns */
-export function plainSetMethods<V>(
+export function createPlainSetDraftMethods<V>(
   type: SetType<V>,
   slot: ValueSlot<readonly V[]>,
   path: string,

@@ -1,6 +1,10 @@
 /** The two packed representations of a set, a bit set and a sorted list of codes, with the source of their operations. */
 
-import { type AccessTrackingSource, type CodeUnit, throwCapacityExceeded } from "../drafts/code-unit.ts";
+import {
+  type AccessTrackingSource,
+  type GeneratedCodeUnit,
+  throwCapacityExceeded,
+} from "../drafts/code-unit.ts";
 import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
 import { PackedCodes } from "../drafts/packed-codes.ts";
 
@@ -23,7 +27,7 @@ export interface SetStorage {
   size: string;
   /** The most elements there can be. */
   capacity: number;
-  has(unit: CodeUnit): string;
+  has(unit: GeneratedCodeUnit): string;
   add: string;
   delete: string;
   clear: string;
@@ -131,7 +135,7 @@ export class BitSetStorage implements SetStorage {
     return `let size = 0; for (let k = 0; k < ${this.#words}; k++) size += bitCount(w[this.o + k]); return size;`;
   }
 
-  has(unit: CodeUnit): string {
+  has(unit: GeneratedCodeUnit): string {
     const bit = this.isShort ? "w[this.o] >>> (this.b + code)" : "w[this.o + (code >>> 5)] >>> code";
     return `${this.noteCode(unit.touch)} return ((${bit}) & 1) === 1;`;
   }
@@ -296,7 +300,7 @@ export class SortedCodeStorage implements SetStorage {
     return `return ${this.#length("w", "this.o", "this.b")};`;
   }
 
-  has(unit: CodeUnit): string {
+  has(unit: GeneratedCodeUnit): string {
     const search = this.each("w", "this.o", "this.b", (other) => `if (${other} === sought) return true;`);
     return `const sought = code; ${this.noteAll(unit.touch)} { ${search} } return false;`;
   }

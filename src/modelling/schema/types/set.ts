@@ -6,29 +6,33 @@
 
 import { MATCH_ALL_PATTERN } from "../drafts/access-watcher.ts";
 import { registerWatchedSet } from "../drafts/array-queries.ts";
-import { isTypeModePacked } from "../drafts/boundless.ts";
+import { isSchemaTypeModePacked } from "../drafts/boundless.ts";
 import { requireElementPredicate } from "../drafts/callbacks.ts";
-import { type AccessTrackingSource, type CodeUnit, throwCapacityExceeded } from "../drafts/code-unit.ts";
 import {
-  assignedElements,
+  type AccessTrackingSource,
+  type GeneratedCodeUnit,
+  throwCapacityExceeded,
+} from "../drafts/code-unit.ts";
+import {
   bagPrototype,
   createCollectionDraft,
+  elementsOfAssignedIterable,
   requireSingleArgument,
   setPrototype,
 } from "../drafts/collection.ts";
 import type { BitAllocator, BitPosition, PackedAddress } from "../drafts/layout.ts";
 import { methodPrologueSource } from "../drafts/surplus.ts";
 import { MutablePartType, retargetAddressSource, type Scalar, type ValueSlot } from "../drafts/type.ts";
-import { isSameData } from "../plain/same.ts";
+import { isSameJsonValue } from "../plain/same.ts";
 import { floorCapacity } from "./capacity.ts";
 import { RecordValueType } from "./record-values.ts";
 import type { Elements } from "./set-drafts.ts";
 import { checkPatternFieldsSource, checkPatternKindSource, setMatchMethodSource } from "./set-match.ts";
-import { findEqualElement, plainSetMethods } from "./set-plain.ts";
+import { createPlainSetDraftMethods, findEqualElement } from "./set-plain.ts";
 import { BitSetStorage, type SetStorage, SortedCodeStorage } from "./set-storage.ts";
-import { containsInternedJson, InternedWideType, internTypeIfWide, unwrapWide } from "./wide.ts";
+import { containsInternedJson, InternedWideType, internTypeIfWide, unwrapInternedWideType } from "./wide.ts";
 
-export interface SetOptions {
+export interface SetTypeOptions {
   /** The most elements the set ever holds; needed where the domain is large. Exceeding it is an error, not a loss. */
   readonly capacity?: number;
 }
@@ -37,7 +41,7 @@ export interface SetOptions {
 const DENSE = 1024;
 
 /** A set, a set of messages, or a bag. The draft type `D` determines which methods a model sees. */
-export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly V[], D> {
+export class MutableSetType<V, D extends Elements<V>> extends MutablePartType<readonly V[], D> {
   readonly item: Scalar<V>;
   readonly isBag: boolean;
   /** Whether elements hold JSON values. Those whose fields differ only in order have different codes, but are one element. */
@@ -46,13 +50,15 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
   isLookedInto = false;
   readonly #packed: SetStorage | undefined;
 
-  constructor(item: Scalar<V>, { capacity, isBag = false }: SetOptions & { isBag?: boolean }) {
+  constructor(item: Scalar<V>, { capacity, isBag = false }: SetTypeOptions & { isBag?: boolean }) {
     super();
     this.item = internTypeIfWide(item);
     this.isBag = isBag;
     this.hasJson = containsInternedJson(item);
     this.#packed =
-      isTypeModePacked() && !this.item.isBoundless ? chooseStorage(this.item, capacity, isBag) : undefined;
+      isSchemaTypeModePacked() && !this.item.isBoundless
+        ? chooseStorage(this.item, capacity, isBag)
+        : undefined;
   }
 
   /** How elements are packed. */
@@ -119,7 +125,12 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
   }
 
   /** Source of a loop over the different elements in `words`, for drawing a step's parameter from them. */
-  loopSource(unit: CodeUnit, words: string, address: PackedAddress, body: (code: string) => string): string {
+  loopSource(
+    unit: GeneratedCodeUnit,
+    words: string,
+    address: PackedAddress,
+    body: (code: string) => string,
+  ): string {
     const at = isPosition(address) ? address : (address as { readonly [part: string]: BitPosition });
     if (isPosition(at)) return this.#storage.each(words, String(at.word), String(at.shift), body);
     const o = unit.bind({ count: at.count!.word, codes: at.codes!.word }, "words");
@@ -134,7 +145,7 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
 
   /** Source of a loop over the codes of the elements, in the order of the domain. By default it is part of a draft. */
   #eachSource(
-    unit: CodeUnit,
+    unit: GeneratedCodeUnit,
     body: (code: string) => string,
     [words, o, b] = ["w", "this.o", "this.b"],
   ): string {
@@ -157,7 +168,7 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
     }`;
   }
 
-  accessor(unit: CodeUnit): string {
+  accessor(unit: GeneratedCodeUnit): string {
     const storage = this.#storage;
     const decode = (code: string): string => this.item.decoderSource(unit, code);
     const encode = this.hasJson
@@ -165,7 +176,8 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
       : unit.encode(this.item, "code", "value", "this.$path");
     const each = (body: (code: string) => string): string =>
       `${storage.noteAll(unit.touch)} ${this.#eachSource(unit, body)}`;
-    const isWatched = unit.watcher !== undefined && unwrapWide(this.item) instanceof RecordValueType;
+    const isWatched =
+      unit.watcher !== undefined && unwrapInternedWideType(this.item) instanceof RecordValueType;
     const watch = (statement: string): string => (isWatched ? statement : "");
     const all = isWatched ? `this.$watcher.match(${unit.bind(MATCH_ALL_PATTERN, "allElements")});` : "";
     const values = (): string =>
@@ -208,10 +220,10 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
   }
 
   /** Source of a method that gives the code of the element which equals a value as data; else the value's own code. */
-  #heldSource(unit: CodeUnit): string {
+  #heldSource(unit: GeneratedCodeUnit): string {
     const decode = (code: string): string => this.item.decoderSource(unit, code);
     const test = (code: string): string =>
-      `if (${unit.bind(isSameData, "isSameData")}(${decode(code)}, sought)) return ${code};`;
+      `if (${unit.bind(isSameJsonValue, "isSameData")}(${decode(code)}, sought)) return ${code};`;
     // Each access to a sorted list is noted as one to all of it anyway.
     return `$held(given) {
       const sought = ${decode("given")};
@@ -227,7 +239,7 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
   }
 
   /** Source of the methods that change the set. `encode` declares the `code` of `value`. */
-  #changesSource(unit: CodeUnit, encode: string): string {
+  #changesSource(unit: GeneratedCodeUnit, encode: string): string {
     const storage = this.#storage;
     const note = (note: AccessTrackingSource): string => storage.noteCode(note);
     const isDense = storage instanceof BitSetStorage;
@@ -253,14 +265,14 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
       clear${methodPrologueSource(unit, "clear")} ${unit.writes({ note: (note) => storage.noteAll(note), write: storage.clear })} }`;
   }
 
-  retargetSource(_unit: CodeUnit, draft: string, address?: string): string {
+  retargetSource(_unit: GeneratedCodeUnit, draft: string, address?: string): string {
     if (this.sparse === undefined) return `${draft}.o = ${retargetAddressSource(address, "word")};`;
     return `${draft}.o = ${address ? `{ count: ${address}.count.word, codes: ${address}.codes.word }` : "gone"};`;
   }
 
   plain(slot: ValueSlot<readonly V[]>, path: string): D {
     const set: object = createCollectionDraft(
-      plainSetMethods(this, slot, path, () => set),
+      createPlainSetDraftMethods(this, slot, path, () => set),
       path,
       this.#prototype,
     );
@@ -268,7 +280,9 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
   }
 
   from(given: unknown, path: string): readonly V[] {
-    const taken = assignedElements(given, path).map((element) => this.item.taken(element as V, path));
+    const taken = elementsOfAssignedIterable(given, path).map((element) =>
+      this.item.taken(element as V, path),
+    );
     const elements = this.hasJson ? taken.map((element) => findEqualElement(taken, element)) : taken;
     elements.sort((a, b) => this.item.compareValues(a, b));
     const isOther = (element: V, i: number): boolean =>
@@ -279,7 +293,7 @@ export class SetPlace<V, D extends Elements<V>> extends MutablePartType<readonly
   }
 }
 
-const oneElementSource = (unit: CodeUnit, method: string): string =>
+const oneElementSource = (unit: GeneratedCodeUnit, method: string): string =>
   `if (arguments.length > 1) ${unit.bind(requireSingleArgument, "requireOne")}(this.$path, "${method}", arguments);`;
 
 function chooseStorage(item: Scalar<unknown>, capacity: number | undefined, isBag: boolean): SetStorage {

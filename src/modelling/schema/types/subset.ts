@@ -1,6 +1,6 @@
 /** Subsets as immutable values. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { bitCount } from "../drafts/layout.ts";
 import { MAX_SCALAR_DOMAIN_SIZE, Scalar } from "../drafts/type.ts";
@@ -106,7 +106,7 @@ export class SubsetType<V> extends Scalar<readonly V[]> {
     return `{${value.map((element) => this.of.print(element)).join(", ")}}`;
   }
 
-  encoderSource(unit: CodeUnit): string {
+  encoderSource(unit: GeneratedCodeUnit): string {
     const codeOf = (elements: readonly number[]): number => this.#codeOf(differentOf(elements));
     const { codes } = this.#coding;
     const [begin, add, end] =

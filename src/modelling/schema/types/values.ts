@@ -1,6 +1,6 @@
 /** The basic immutable types: integers, node ids, names, flags, options and sequences. */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { CapacityExceeded, OutOfRange, showValue } from "../drafts/errors.ts";
 import { type AnySchemaType, MutablePartType, Scalar, type ValueOf } from "../drafts/type.ts";
 import { SharedListFactory, sharedPrefixLength } from "../plain/shared-list.ts";
@@ -58,7 +58,7 @@ export class RangeType extends Scalar<number> {
     return `return ${isInteger} && value >= ${this.low} && value <= ${this.high} ? value - ${this.low} : -1;`;
   }
 
-  override decoderSource(_unit: CodeUnit, code: string): string {
+  override decoderSource(_unit: GeneratedCodeUnit, code: string): string {
     return this.low === 0 ? code : `(${code} + ${this.low})`;
   }
 }
@@ -130,7 +130,7 @@ export class EnumerationType<N extends string> extends Scalar<N> {
     return `${cases.join(" ")} return -1;`;
   }
 
-  override decoderSource(unit: CodeUnit, code: string): string {
+  override decoderSource(unit: GeneratedCodeUnit, code: string): string {
     return `${unit.bind(this.names, "names")}[${code}]`;
   }
 }
@@ -160,7 +160,7 @@ export class FlagType extends Scalar<boolean> {
     return `return value === true ? 1 : value === false ? 0 : -1;`;
   }
 
-  override decoderSource(_unit: CodeUnit, code: string): string {
+  override decoderSource(_unit: GeneratedCodeUnit, code: string): string {
     return `(${code} === 1)`;
   }
 }
@@ -204,7 +204,7 @@ export class OptionType<V> extends Scalar<V | null> {
     return value === null ? "none" : this.some.print(value);
   }
 
-  encoderSource(unit: CodeUnit): string {
+  encoderSource(unit: GeneratedCodeUnit): string {
     return `if (value === null) return 0;
       const code = ${unit.encoder(this.some)}(value);
       return code < 0 ? -1 : 1 + code;`;
@@ -289,7 +289,7 @@ export class SequenceType<V> extends Scalar<readonly V[]> {
     return `[${value.map((item) => this.item.print(item)).join(", ")}]`;
   }
 
-  encoderSource(unit: CodeUnit): string {
+  encoderSource(unit: GeneratedCodeUnit): string {
     const shorter = unit.bind(this.#shorter, "shorter");
     return `
       if (!Array.isArray(value) || value.length > ${this.max}) return -1;
@@ -319,7 +319,7 @@ export function asScalar<T extends AnySchemaType>(type: T): Scalar<ValueOf<T>> {
 }
 
 /** Marks a field that a crash loses; see `forget`. */
-export class Volatile<T extends AnySchemaType> {
+export class VolatileFieldMarker<T extends AnySchemaType> {
   readonly type: T;
   constructor(type: T) {
     requireType(type);
@@ -331,7 +331,7 @@ export class Volatile<T extends AnySchemaType> {
 export function requireType(type: unknown): void {
   if (type instanceof Scalar || type instanceof MutablePartType) return;
   throw new TypeError(
-    type instanceof Volatile
+    type instanceof VolatileFieldMarker
       ? "volatile marks a whole field of a record or of the state, and nothing inside one: write votes: volatile(array(…))"
       : `${showValue(type)} is no type: write range(0, 9), flag(), record({ … })`,
   );

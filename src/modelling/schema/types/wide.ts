@@ -3,7 +3,7 @@
  * numbered as they appear, like interned values, but are still checked against their domain.
  */
 
-import type { CodeUnit } from "../drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../drafts/code-unit.ts";
 import { OutOfRange } from "../drafts/errors.ts";
 import { type AnySchemaType, MAX_SCALAR_DOMAIN_SIZE, type Scalar } from "../drafts/type.ts";
 import { hashCons } from "../plain/hash-consing.ts";
@@ -80,7 +80,7 @@ export class InternedWideType<V> extends InternedType<V> {
   }
 
   /** Where the mixed-radix code of a value is still an exact number, it finds the value's number faster than its text does. */
-  override encoderSource(unit: CodeUnit): string {
+  override encoderSource(unit: GeneratedCodeUnit): string {
     if (this.of.size > Number.MAX_SAFE_INTEGER || hasInterned(this.of)) return super.encoderSource(unit);
     const known = unit.bind(new Map<number, number>(), "numbers");
     const type = unit.bind(this, "type");
@@ -123,7 +123,7 @@ export function internTypeIfWide<V>(type: Scalar<V>): Scalar<V> {
 }
 
 /** The type that {@link internTypeIfWide} was given. */
-export const unwrapWide = (type: AnySchemaType): AnySchemaType =>
+export const unwrapInternedWideType = (type: AnySchemaType): AnySchemaType =>
   type instanceof InternedWideType ? type.of : type;
 
 /** The canonical object for a value of a type.  @throws OutOfRange or TypeError if it is outside the domain */

@@ -11,7 +11,7 @@ import {
 } from "./expression.ts";
 import type { ParametricNumberType } from "./forms.ts";
 import { adoPositionAtoms } from "./positions.ts";
-import type { ModelSignature } from "./signature.ts";
+import type { InferenceVocabulary } from "./signature.ts";
 import {
   type BooleanTerm,
   binderOver,
@@ -40,7 +40,7 @@ export const formulaExpression = (formula: FormulaOverBounds): ClauseExpression 
 });
 
 export function atomsOf(
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   { terms, tests, collections, records }: TermsByKind,
 ): Atom[] {
   // In a refinement, that a message was sent is a last resort; see `quantified.ts`.
@@ -65,7 +65,7 @@ const areComparable = ({ form: a }: ScalarTerm, { form: b }: ScalarTerm): boolea
     (a.names?.filter((name) => b.names?.includes(name)).length ?? 0) > 1);
 
 /** Two values have no order worth asking for. */
-export const isOrderedTerm = (signature: ModelSignature, { form }: ScalarTerm): boolean =>
+export const isOrderedTerm = (signature: InferenceVocabulary, { form }: ScalarTerm): boolean =>
   form.kind === "number" &&
   signature.isOrdered(form) &&
   (form.bounds.length > 0 || form.highs[0]! - form.low > 1);
@@ -95,7 +95,7 @@ function constantsOf({ form }: ScalarTerm): (string | number)[] {
   return Array.from({ length: Math.min(count, MAX_CONSTANTS) }, (_, i) => form.low + i);
 }
 
-function comparisonsWithConstants(signature: ModelSignature, term: ScalarTerm): Atom[] {
+function comparisonsWithConstants(signature: InferenceVocabulary, term: ScalarTerm): Atom[] {
   const { expression, form, name, isFar, isNullable } = term;
   const equals = (value: string | number): Atom => ({
     test: comparisonExpression(expression, "===", constantExpression(value)),
@@ -118,7 +118,7 @@ function comparisonsWithConstants(signature: ModelSignature, term: ScalarTerm): 
   return atoms;
 }
 
-function comparisonsOf(signature: ModelSignature, a: ScalarTerm, b: ScalarTerm): Atom[] {
+function comparisonsOf(signature: InferenceVocabulary, a: ScalarTerm, b: ScalarTerm): Atom[] {
   if (!areComparable(a, b)) return [];
   const isFar = a.isFar || b.isFar;
   if (!isOrderedTerm(signature, a) && !isOrderedTerm(signature, b)) return [{ test: equality(a, b), isFar }];
@@ -143,7 +143,7 @@ function comparisonsOf(signature: ModelSignature, a: ScalarTerm, b: ScalarTerm):
 }
 
 function sizeAtoms(
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   { expression, form, name, isFar }: CollectionTerm,
   terms: readonly ScalarTerm[],
 ): Atom[] {
@@ -161,7 +161,7 @@ function sizeAtoms(
 
 /** Whether a set has an element that is made of some terms. */
 function lookupsIn(set: CollectionTerm, terms: readonly ScalarTerm[]): Atom[] {
-  const fields = elementFields(set);
+  const fields = elementFieldTerms(set);
   const isWide = fields.length > 1;
   const choices = fields.map((field) =>
     comparableTerms(
@@ -180,7 +180,7 @@ function lookupsIn(set: CollectionTerm, terms: readonly ScalarTerm[]): Atom[] {
 }
 
 /** The numbers, names and flags in an element. */
-export function elementFields(collection: CollectionTerm): ScalarTerm[] {
+export function elementFieldTerms(collection: CollectionTerm): ScalarTerm[] {
   const { terms, tests } = termsOfBinders([binderOver(collection, ELEMENT_VARIABLE, true)]);
   const flags = tests.filter(({ test }) => test.kind !== "compare");
   return [...terms, ...flags.map(({ test }): ScalarTerm => ({ expression: test, name: "", form: FLAG }))];

@@ -1,12 +1,12 @@
 /** The types of a model at all sizes. Values can be compared if they have one *sort*, such as ballots or the ids of servers. */
 
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
-import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
-import { ListPlace } from "../../../modelling/schema/types/list.ts";
-import { FAULT_COUNTS_FIELD, RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
+import { MutableListType } from "../../../modelling/schema/types/list.ts";
+import { FAULT_COUNTS_FIELD, MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {
   EnumerationType,
@@ -102,7 +102,7 @@ export function parametricTypeOf(
   ): ParametricType => ({
     kind,
     isValue: type instanceof SubsetType || type instanceof SequenceType,
-    isBag: type instanceof SetPlace && type.isBag,
+    isBag: type instanceof MutableSetType && type.isBag,
     item,
     size: parametricNumberType(nearby, 0, sizes),
   });
@@ -123,13 +123,13 @@ export function parametricTypeOf(
   }
   if (type instanceof FlagType) return { kind: "flag" };
   if (type instanceof OptionType) return { kind: "option", some: inner(type, ({ some }) => some) };
-  if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
+  if (type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType) {
     const index = inner(type, (own) => own.index);
-    const item = inner(type, (own) => (own instanceof ScalarArrayPlace ? own.item : own.row));
+    const item = inner(type, (own) => (own instanceof MutableScalarArrayType ? own.item : own.row));
     if (index.kind !== "number" || index.low < 0) return OTHER;
-    return { kind: "array", hasCells: type instanceof ScalarArrayPlace, index, item };
+    return { kind: "array", hasCells: type instanceof MutableScalarArrayType, index, item };
   }
-  if (type instanceof SetPlace)
+  if (type instanceof MutableSetType)
     return collection(
       "set",
       inner(type, ({ item }) => item),
@@ -141,7 +141,7 @@ export function parametricTypeOf(
       inner(type, ({ of }) => of),
       each(type, ({ of }) => of.size),
     );
-  if (type instanceof ListPlace || type instanceof SequenceType)
+  if (type instanceof MutableListType || type instanceof SequenceType)
     return collection(
       "list",
       inner(type, ({ item }) => item),
@@ -153,7 +153,7 @@ export function parametricTypeOf(
     );
     return { kind: "variant", records: records.filter((one) => one.kind === "record") };
   }
-  if (!(type instanceof RecordPlace || type instanceof RecordValueType)) return OTHER;
+  if (!(type instanceof MutableRecordType || type instanceof RecordValueType)) return OTHER;
   const fields = type.fields
     .filter(([name]) => name !== FAULT_COUNTS_FIELD)
     .map(

@@ -4,7 +4,7 @@ import type { AnyNode } from "acorn";
 import { resolveNames, type VariableReference } from "../../../base/javascript/scopes.ts";
 import { allSyntaxNodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
-import { type RealFunction, reflectFunction } from "../../prove/code/reflection.ts";
+import { type ConcreteFunction, reflectFunction } from "../../prove/code/reflection.ts";
 
 export interface ModelFunction {
   readonly syntax: AnyNode;
@@ -48,7 +48,7 @@ export function functionsIn(root: unknown): ModelFunction[] {
 
 /** The syntax and closure of a function; `undefined` for anything but a function with a source. */
 export function readModelFunction(value: unknown): ModelFunction | undefined {
-  const reflection = typeof value === "function" ? reflectFunction(value as RealFunction) : undefined;
+  const reflection = typeof value === "function" ? reflectFunction(value as ConcreteFunction) : undefined;
   if (reflection === undefined) return undefined;
   const { syntax, source, scopes, placeOf } = reflection;
   const { uses } = resolveNames(syntax);

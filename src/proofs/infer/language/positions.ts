@@ -3,7 +3,7 @@
 import { type ClauseExpression, comparisonExpression, joinExpressions } from "./expression.ts";
 import type { ParametricType } from "./forms.ts";
 import { compileFormulaOverBounds } from "./formulas.ts";
-import type { ModelSignature } from "./signature.ts";
+import type { InferenceVocabulary } from "./signature.ts";
 import type { BooleanTerm, RecordTerm } from "./terms.ts";
 
 interface Position {
@@ -17,7 +17,10 @@ interface Position {
 /** The index in a protocol whose rounds have one method each. */
 const ONLY_INDEX = compileFormulaOverBounds("Math.min($, 1)", []);
 
-export function adoPositionAtoms(signature: ModelSignature, records: readonly RecordTerm[]): BooleanTerm[] {
+export function adoPositionAtoms(
+  signature: InferenceVocabulary,
+  records: readonly RecordTerm[],
+): BooleanTerm[] {
   const pairs = indexedAdoPositionsIn(signature, records);
   return [
     ...positionsIn(signature, records).flatMap(({ round, index, contents, isFar }) =>
@@ -46,11 +49,11 @@ export const adoPositionAtMost = (a: Position, b: Position): ClauseExpression =>
 
 /** Where rounds have one method each, their order says all. */
 export const indexedAdoPositionsIn = (
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   records: readonly RecordTerm[],
 ): Position[] => (signature.hasIndices ? positionsIn(signature, records) : []);
 
-function positionsIn(signature: ModelSignature, records: readonly RecordTerm[]): Position[] {
+function positionsIn(signature: InferenceVocabulary, records: readonly RecordTerm[]): Position[] {
   const isContent = (form: ParametricType): boolean =>
     form.kind === "number"
       ? !signature.isNode(form) && !signature.isRound(form) && !signature.isIndex(form)

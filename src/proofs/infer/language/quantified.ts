@@ -5,7 +5,7 @@ import {
   atomsOf,
   comparableTerms,
   ELEMENT_VARIABLE,
-  elementFields,
+  elementFieldTerms,
   type FieldCondition,
   fieldConditionExpression,
   formulaExpression,
@@ -24,7 +24,7 @@ import {
 } from "./expression.ts";
 import { compileFormulaOverBounds } from "./formulas.ts";
 import { adoPositionAtMost, indexedAdoPositionsIn } from "./positions.ts";
-import type { ModelSignature, NamedDomain } from "./signature.ts";
+import type { InferenceVocabulary, NamedDomain } from "./signature.ts";
 import {
   availableTerms,
   binderOver,
@@ -75,7 +75,7 @@ const VOTER: QuantifiedVariable = { kind: "variable", id: "voter", noun: "q" };
 const DOUBLE = compileFormulaOverBounds("2 * $", []);
 
 export function quantifiedAtomGroupsOf(
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   binders: readonly TypedBinder[],
   found: TermsByKind,
 ): QuantifiedAtomGroup[] {
@@ -90,7 +90,7 @@ export function quantifiedAtomGroupsOf(
 
 const hasPatterns = (collection: CollectionTerm): boolean =>
   !collection.isFar &&
-  (collection.form.kind === "list" || collection.form.isBag || elementFields(collection).length > 1);
+  (collection.form.kind === "list" || collection.form.isBag || elementFieldTerms(collection).length > 1);
 
 /** Each field is free or equal to a term, and one may be above or below a term if `isOrdered` says so. */
 function patternsIn(
@@ -99,7 +99,7 @@ function patternsIn(
   isOrdered: (field: ScalarTerm) => boolean,
 ): FieldCondition[][] {
   let patterns: FieldCondition[][] = [[]];
-  for (const field of elementFields(collection)) {
+  for (const field of elementFieldTerms(collection)) {
     const relations = isOrdered(field) ? (["===", ">=", "<=", ">", "<"] as const) : (["==="] as const);
     const conditions = comparableTerms(field, terms).flatMap((value) =>
       relations.map((by) => ({ field, by, value })),
@@ -119,7 +119,7 @@ function patternsIn(
 }
 
 function patternGroup(
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   collection: CollectionTerm,
   terms: readonly ScalarTerm[],
 ): QuantifiedAtomGroup {
@@ -129,7 +129,7 @@ function patternGroup(
   const places = new Map(conditions.map((condition, i) => [condition, 2 * i]));
   const patternOf = (conjuncts: readonly number[]): FieldCondition[] =>
     conjuncts.map((place) => conditions[place / 2]!);
-  const fields = elementFields(collection).length;
+  const fields = elementFieldTerms(collection).length;
   const some = (equalities: number, isDeep: boolean): QuantifiedAtomKind => ({
     threshold: 0,
     cost: signature.refinement ? LAST_RESORT_COST : isDeep ? 4 : equalities < Math.min(3, fields) ? 3 : 2,
@@ -172,7 +172,7 @@ function patternGroup(
 }
 
 function nodeGroup(
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   binders: readonly TypedBinder[],
   named: NamedDomain,
   near: TermsByKind,
@@ -256,12 +256,12 @@ function nodeGroup(
 }
 
 /** Whether the only variable is a round of the ADO. */
-export const bindsOnlyAdoRound = (signature: ModelSignature, binders: readonly TypedBinder[]): boolean =>
+export const bindsOnlyAdoRound = (signature: InferenceVocabulary, binders: readonly TypedBinder[]): boolean =>
   binders.length === 1 && signature.isRound(binders[0]!.form);
 
 /** That the voter has sent a message for a round of the ADO, and perhaps that what it reports is at most, or at least, some term. */
 function reportsIn(
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   collection: CollectionTerm,
   known: readonly ScalarTerm[],
   near: TermsByKind,

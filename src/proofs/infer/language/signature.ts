@@ -46,7 +46,7 @@ export interface HintSignature {
 const MAX_LIMIT = 100;
 const MAX_OFFSETS = 3;
 
-export class ModelSignature {
+export class InferenceVocabulary {
   readonly free: readonly string[];
   readonly state: ParametricType;
   /** The free bounds with which the state grows. Any other is a limit, such as the size of a quorum. */

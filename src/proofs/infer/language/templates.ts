@@ -1,9 +1,9 @@
 /** The quantifiers with which a clause can begin. */
 
 import { spendWorkSteps } from "../../prove/logic/work.ts";
-import { elementFields } from "./atoms.ts";
+import { elementFieldTerms } from "./atoms.ts";
 import { type ClauseExpression, type QuantifiedVariable, subexpressions } from "./expression.ts";
-import type { ModelSignature } from "./signature.ts";
+import type { InferenceVocabulary } from "./signature.ts";
 import { availableTerms, binderOver, type CollectionTerm, type TypedBinder } from "./terms.ts";
 
 export interface ClauseTemplate {
@@ -20,7 +20,7 @@ export const hasRoomForAnotherBinder = ({ cost, binders }: ClauseTemplate): bool
   cost < MAX.cost && binders.length <= MAX.indices;
 
 /** All templates, cheap ones first. Each has variables for nodes and indices, and then for elements of sets and lists. */
-export function templatesOf(signature: ModelSignature): ClauseTemplate[] {
+export function clauseTemplatesOf(signature: InferenceVocabulary): ClauseTemplate[] {
   const variable = (at: number, noun: string): QuantifiedVariable => ({
     kind: "variable",
     id: `v${at}`,
@@ -69,7 +69,7 @@ const indicesOf = ({ expression }: CollectionTerm): ClauseExpression[] =>
 
 /** A variable for nodes, with `has`, says all about a set of nodes. */
 function needsVariable(collection: CollectionTerm): boolean {
-  const fields = elementFields(collection).map(({ form }) => form);
+  const fields = elementFieldTerms(collection).map(({ form }) => form);
   const grows = fields.some((form) =>
     form.kind === "name" ? !form.names && form.sort !== "flag" : form.prefix === undefined,
   );

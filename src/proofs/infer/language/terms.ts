@@ -18,7 +18,7 @@ import {
   type ParametricRecordType,
   type ParametricType,
 } from "./forms.ts";
-import type { ModelSignature } from "./signature.ts";
+import type { InferenceVocabulary } from "./signature.ts";
 
 interface Reached {
   readonly expression: ClauseExpression;
@@ -105,7 +105,7 @@ export function termsOfBinders(binders: readonly TypedBinder[]): TermsByKind {
 }
 
 /** The terms of some binders, of the state, and of the model's functions and hints. */
-export function availableTerms(signature: ModelSignature, binders: readonly TypedBinder[]): TermsByKind {
+export function availableTerms(signature: InferenceVocabulary, binders: readonly TypedBinder[]): TermsByKind {
   const found = termsOfBinders(binders);
   const globals = collect(signature.state, { expression: STATE_VARIABLE, name: "" }, [], noTerms()).terms;
   const direct = [...found.terms, ...globals];
@@ -144,7 +144,10 @@ function isArgument(term: ScalarTerm, form: ParametricType): boolean {
     : termFitsType(term, form);
 }
 
-function resultsFor(signature: ModelSignature, { expression, form, isNullable }: ScalarTerm): ScalarTerm[] {
+function resultsFor(
+  signature: InferenceVocabulary,
+  { expression, form, isNullable }: ScalarTerm,
+): ScalarTerm[] {
   if (form.kind !== "number" || isNullable) return [];
   return signature.functionsOn(form).map(({ formula, form: result }) => ({
     expression: { kind: "formula", formula, of: expression, isLink: result.sort === form.sort },

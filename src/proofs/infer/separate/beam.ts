@@ -4,7 +4,7 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Random } from "../../../base/random.ts";
 import { registerModelVariant } from "../../../modelling/model/audit/row-watch.ts";
 import { type Instance, instantiate, packState } from "../../../modelling/model/instance.ts";
-import { EnabledSteps } from "../../../search/explore/steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../../../search/explore/steps/enabled-steps.ts";
 import { packedInitialStatesOrNone } from "../../../search/explore/steps/sample.ts";
 import { spendWorkSteps } from "../../prove/logic/work.ts";
 import { addWordToHash, sharingStateUnpacker } from "./loader.ts";
@@ -59,7 +59,7 @@ class Sampler {
   isComplete = true;
   readonly #size: SampledInstance;
   readonly #random: Random;
-  readonly #steps: EnabledSteps;
+  readonly #steps: EnabledStepEnumerator;
   readonly #load: ReturnType<typeof sharingStateUnpacker>;
   readonly #cost: number;
   /** By their hashes. */
@@ -68,7 +68,7 @@ class Sampler {
   constructor(size: SampledInstance, packed: Instance, random: Random) {
     this.#size = size;
     this.#random = random;
-    this.#steps = new EnabledSteps(packed);
+    this.#steps = new EnabledStepEnumerator(packed);
     this.#load = sharingStateUnpacker(packed.root, packed.address, packed.words);
     this.#cost = STEPS_PER_STATE + choicesOf(packed);
   }

@@ -10,7 +10,7 @@ import {
   operandsOf,
   subexpressions,
 } from "../language/expression.ts";
-import type { ModelSignature } from "../language/signature.ts";
+import type { InferenceVocabulary } from "../language/signature.ts";
 import { type ClauseTemplate, hasRoomForAnotherBinder } from "../language/templates.ts";
 import { availableTerms } from "../language/terms.ts";
 import { type BinderValues, ClauseEvaluatorCompiler } from "./generated.ts";
@@ -61,7 +61,10 @@ export const needsAdoTree = ({ test }: Clause): boolean =>
   subexpressions(test).some(({ kind }) => kind === "matches");
 
 /** For each list that grows with a bound, that it stays within its type. A proof takes no such limit for granted, and a small size must. */
-export function lengthClauses(signature: ModelSignature, templates: readonly ClauseTemplate[]): Clause[] {
+export function listLengthBoundClauses(
+  signature: InferenceVocabulary,
+  templates: readonly ClauseTemplate[],
+): Clause[] {
   const clauses = new Map<unknown, Clause>();
   for (const template of templates.filter(hasRoomForAnotherBinder))
     for (const { expression, form, isFar } of availableTerms(signature, template.binders).terms) {

@@ -6,7 +6,7 @@
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
 import { spendWorkSteps } from "../../prove/logic/work.ts";
 import type { StateSample } from "./sizes.ts";
-import { type AtomRow, type AtomTable, hasBit } from "./table.ts";
+import { type AtomTable, type AtomTruthTableRow, hasBit } from "./table.ts";
 
 /** A step from a state that no simple clause excludes. It is no use to try a clause that holds before it and not after it. */
 export interface DeadEndStep {
@@ -37,11 +37,11 @@ function bitsIn(word: number, bits: number): number[] {
 
 export class AtomHittingSetSearch {
   readonly #table: AtomTable;
-  readonly #bad: AtomRow;
+  readonly #bad: AtomTruthTableRow;
   readonly #deadEnds: readonly DeadEndStep[];
 
   /** @param deadEnds may grow between searches */
-  constructor(table: AtomTable, bad: AtomRow, deadEnds: readonly DeadEndStep[]) {
+  constructor(table: AtomTable, bad: AtomTruthTableRow, deadEnds: readonly DeadEndStep[]) {
     this.#table = table;
     this.#bad = bad;
     this.#deadEnds = deadEnds;
@@ -50,7 +50,7 @@ export class AtomHittingSetSearch {
   /** Adds at most `left` of the `allowed` atoms to a choice, so that it hits some rows. */
   extend(
     choice: ChosenAtoms,
-    rows: readonly AtomRow[],
+    rows: readonly AtomTruthTableRow[],
     left: number,
     allowed: Int32Array,
   ): ChosenAtoms | undefined {
@@ -80,7 +80,7 @@ export class AtomHittingSetSearch {
   /** The last atom of a plain clause must hit all rows that are left. */
   #withLast(
     atoms: readonly number[],
-    rows: readonly AtomRow[],
+    rows: readonly AtomTruthTableRow[],
     allowed: Int32Array,
   ): ChosenAtoms | undefined {
     for (const atom of this.#hitting(rows, allowed)) {
@@ -108,7 +108,7 @@ export class AtomHittingSetSearch {
   }
 
   /** Removes the row that the fewest atoms hit. */
-  #takeHardest(rows: AtomRow[], allowed: Int32Array): AtomRow {
+  #takeHardest(rows: AtomTruthTableRow[], allowed: Int32Array): AtomTruthTableRow {
     const bad = this.#bad.plain;
     let hardest = 0;
     let least = Infinity;
@@ -127,7 +127,7 @@ export class AtomHittingSetSearch {
   }
 
   /** The atoms of which each hits all these rows. */
-  #hitting(rows: readonly AtomRow[], allowed: Int32Array): number[] {
+  #hitting(rows: readonly AtomTruthTableRow[], allowed: Int32Array): number[] {
     const bad = this.#bad.plain;
     const atoms: number[] = [];
     for (let word = 0; word < bad.length; word++) {
@@ -146,7 +146,7 @@ export class AtomHittingSetSearch {
     return some.sort((a, b) => rankOf(a) - rankOf(b));
   }
 
-  #missed(rows: readonly AtomRow[], atoms: readonly number[]): readonly AtomRow[] {
+  #missed(rows: readonly AtomTruthTableRow[], atoms: readonly number[]): readonly AtomTruthTableRow[] {
     spendWorkSteps(rows.length);
     let missed = rows;
     for (const atom of atoms) {
@@ -157,7 +157,11 @@ export class AtomHittingSetSearch {
   }
 
   /** The members that miss one of the rows `unless`, or else hit all of `rows`. */
-  #narrowed(members: Members, unless: readonly AtomRow[], rows: readonly AtomRow[]): Members {
+  #narrowed(
+    members: Members,
+    unless: readonly AtomTruthTableRow[],
+    rows: readonly AtomTruthTableRow[],
+  ): Members {
     const { quantified } = this.#table;
     const bad = quantified.bitsOf(this.#bad);
     const [spared, needed] = [unless, rows].map((some) => some.map((row) => quantified.bitsOf(row)));

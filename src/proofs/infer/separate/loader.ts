@@ -2,8 +2,8 @@
 
 import type { PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
 
 type Loader = (words: Int32Array) => unknown;
 
@@ -11,11 +11,11 @@ type Loader = (words: Int32Array) => unknown;
 export function sharingStateUnpacker(type: AnySchemaType, address: PackedAddress, length: number): Loader {
   const inner = (own: AnySchemaType, key: string | number): Loader =>
     cachingLoader(own, address[key as never], length);
-  if (type instanceof NestedArrayPlace) {
+  if (type instanceof MutableNestedArrayType) {
     const rows = Array.from({ length: type.index.size }, (_, i) => inner(type.row, i));
     return (words) => rows.map((load) => load(words));
   }
-  if (!(type instanceof RecordPlace)) return (words) => type.load(words, address);
+  if (!(type instanceof MutableRecordType)) return (words) => type.load(words, address);
   const code = type.names.map((name, i) => `${JSON.stringify(name)}: fields[${i}](words)`);
   return new Function("fields", `return (words) => ({ ${code} })`)(
     type.fields.map(([name, own]) => inner(own, name)),

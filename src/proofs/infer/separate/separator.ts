@@ -7,8 +7,8 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { spendWorkSteps, workStepsSpent } from "../../prove/logic/work.ts";
 import { type ClauseExpression, mentionsVariable, negateExpression } from "../language/expression.ts";
 import { bindsOnlyAdoRound } from "../language/quantified.ts";
-import type { ModelSignature } from "../language/signature.ts";
-import { type ClauseTemplate, hasRoomForAnotherBinder, templatesOf } from "../language/templates.ts";
+import type { InferenceVocabulary } from "../language/signature.ts";
+import { type ClauseTemplate, clauseTemplatesOf, hasRoomForAnotherBinder } from "../language/templates.ts";
 import { buildClause, type Clause, clauseExcludesSample } from "./clause.ts";
 import {
   AtomHittingSetSearch,
@@ -17,7 +17,7 @@ import {
   groupMemberIndices,
 } from "./hitting-set.ts";
 import type { StateSample } from "./sizes.ts";
-import { type AtomRow, AtomTable, type CostTier, hasBit } from "./table.ts";
+import { AtomTable, type AtomTruthTableRow, type CostTier, hasBit } from "./table.ts";
 
 export interface ClauseCriteria {
   readonly maxCost: number;
@@ -56,16 +56,16 @@ export class SeparatingClauseFinder {
   /** The states in which a clause must hold. One that refutes a clause moves forward, so that it is tried sooner next time. */
   readonly samples: StateSample[] = [];
   readonly templates: readonly ClauseTemplate[];
-  readonly #signature: ModelSignature;
+  readonly #signature: InferenceVocabulary;
   readonly #tables = new Map<ClauseTemplate, AtomTable>();
   /** The dead ends that have ruled out a clause of each table. */
   readonly #deadEnds = new Map<AtomTable, DeadEndStep[]>();
   /** For each clause's key, the number of samples when it last held in all of them. Samples are never removed. */
   readonly #held = new Map<string, number>();
 
-  constructor(signature: ModelSignature) {
+  constructor(signature: InferenceVocabulary) {
     this.#signature = signature;
-    this.templates = templatesOf(signature);
+    this.templates = clauseTemplatesOf(signature);
   }
 
   /** The cheapest clause that excludes `state`, or a slightly costlier one that excludes more of the `others`. */
@@ -86,14 +86,14 @@ export class SeparatingClauseFinder {
   }
 
   /** The rows of a state that a clause of this cost could exclude. Those of deep families come last. */
-  *#badRowsAt(cost: number, state: StateSample, mayBeDeep: boolean): Generator<[Family, AtomRow]> {
+  *#badRowsAt(cost: number, state: StateSample, mayBeDeep: boolean): Generator<[Family, AtomTruthTableRow]> {
     for (const isDeep of mayBeDeep ? [false, true] : [false])
       for (const family of this.#families(state, cost, isDeep))
         for (const bad of badRows(family, state)) yield [family, bad];
   }
 
   /** A clause of the same family that excludes more of the `others`. */
-  #widen(first: Clause, bad: AtomRow, family: Family, sought: ClauseCriteria): Clause {
+  #widen(first: Clause, bad: AtomTruthTableRow, family: Family, sought: ClauseCriteria): Clause {
     let clause = first;
     for (const other of sought.others())
       for (const row of badRows(family, other)) {
@@ -126,7 +126,7 @@ export class SeparatingClauseFinder {
   }
 
   #clauseAgainst(
-    [bad, also = bad]: readonly [AtomRow, AtomRow?],
+    [bad, also = bad]: readonly [AtomTruthTableRow, AtomTruthTableRow?],
     family: Family,
     sought: ClauseCriteria,
     leastScore: number,
@@ -206,13 +206,18 @@ const leadsOut = (clause: Clause, { before, after }: DeadEndStep): boolean =>
 const usesAllVariables = ({ template, test }: Clause): boolean =>
   template.binders.every(({ variable, over }) => over.kind !== "domain" || mentionsVariable(test, variable));
 
-function badRows({ table, tier }: Family, state: StateSample): Iterable<AtomRow> {
+function badRows({ table, tier }: Family, state: StateSample): Iterable<AtomTruthTableRow> {
   const rows = table.rowsOf(state);
   return tier ? rows : new Map(rows.map((row) => [row.plain.join(), row])).values();
 }
 
 /** The members of a tier that give a literal which is false in a row. */
-function falseMembers({ quantified }: AtomTable, { bits }: CostTier, row: AtomRow, also: AtomRow): number[] {
+function falseMembers(
+  { quantified }: AtomTable,
+  { bits }: CostTier,
+  row: AtomTruthTableRow,
+  also: AtomTruthTableRow,
+): number[] {
   const members: number[] = [];
   const own = quantified.bitsOf(row);
   const other = quantified.bitsOf(also);
@@ -223,7 +228,11 @@ function falseMembers({ quantified }: AtomTable, { bits }: CostTier, row: AtomRo
   return members;
 }
 
-function literalsOf(table: AtomTable, bad: AtomRow, { atoms, members }: ChosenAtoms): ClauseExpression[] {
+function literalsOf(
+  table: AtomTable,
+  bad: AtomTruthTableRow,
+  { atoms, members }: ChosenAtoms,
+): ClauseExpression[] {
   const falseIn = (bits: Int32Array, i: number, test: ClauseExpression): ClauseExpression =>
     hasBit(bits, i) ? negateExpression(test) : test;
   const plain = atoms.toSorted((a, b) => a - b).map((i) => falseIn(bad.plain, i, table.atoms[i]!.test));

@@ -5,14 +5,14 @@ import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../../modelling/model/plain.ts";
 import { showValue } from "../../../modelling/schema/drafts/errors.ts";
-import { distinctByJson, isSameData } from "../../../modelling/schema/plain/same.ts";
-import { branch, positionExists } from "../../../specifications/ado/ado-r.ts";
+import { distinctByJson, isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
+import { branch, isPositionInAdoTree } from "../../../specifications/ado/ado-r.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import { domainValues } from "../language/expression.ts";
 import { parametricTypesIn } from "../language/forms.ts";
 import { boundIdentifier } from "../language/formulas.ts";
 import type { AdoRefinement } from "../language/refinement.ts";
-import type { ModelSignature } from "../language/signature.ts";
+import type { InferenceVocabulary } from "../language/signature.ts";
 
 export interface SampledInstance {
   /** The model as a proof takes it, but with a few of each fault. */
@@ -34,7 +34,7 @@ const MAX_NODES = 7;
 /** A proof allows any number of faults. */
 const BUDGET = 3;
 
-export const sizeVariableNames = ({ free, domains }: ModelSignature): string[] => [
+export const sizeVariableNames = ({ free, domains }: InferenceVocabulary): string[] => [
   ...free.map(boundIdentifier),
   ...domains.map(({ domain }) => domain.id),
   "hints",
@@ -44,7 +44,7 @@ export const sizeVariableNames = ({ free, domains }: ModelSignature): string[] =
 /** `undefined` if the model throws for these bounds. */
 export function sampledInstanceAt(
   { model, budgets }: Instance,
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
   bounds: Assignments,
 ): SampledInstance | undefined {
   let instance: Instance;
@@ -87,7 +87,7 @@ function matcherAt(instance: Instance, refinement: AdoRefinement) {
     try {
       const { rounds } = getOrCreate(views, state, () => view(plainDraftOf(instance, { state })));
       const at = { round, index };
-      return positionExists(rounds, at) && isSameData(content, replay(branch(rounds, at)));
+      return isPositionInAdoTree(rounds, at) && isSameJsonValue(content, replay(branch(rounds, at)));
     } catch {
       // In a state that no run reaches, the rounds may be no tree.
       return false;
@@ -101,7 +101,7 @@ function matcherAt(instance: Instance, refinement: AdoRefinement) {
  */
 export function instancesToSample(
   instance: Instance,
-  signature: ModelSignature,
+  signature: InferenceVocabulary,
 ): { tried: SampledInstance[]; larger: SampledInstance[] } {
   const { free, domains } = signature;
   const changed = (
@@ -170,7 +170,10 @@ export function instancesToSample(
 }
 
 /** Each bound by itself beyond the sizes of {@link instancesToSample}, at an even and an odd value. */
-export const largeSampledInstances = (instance: Instance, signature: ModelSignature): SampledInstance[] =>
+export const largeSampledInstances = (
+  instance: Instance,
+  signature: InferenceVocabulary,
+): SampledInstance[] =>
   [3, 4].flatMap((by) =>
     signature.free.flatMap(
       (name) =>

@@ -11,13 +11,13 @@ import {
   type QuantifiedAtomGroupMember,
   quantifiedAtomGroupsOf,
 } from "../language/quantified.ts";
-import type { ModelSignature } from "../language/signature.ts";
+import type { InferenceVocabulary } from "../language/signature.ts";
 import { type ClauseTemplate, hasRoomForAnotherBinder } from "../language/templates.ts";
 import { availableTerms, type TermsByKind } from "../language/terms.ts";
 import { type BinderValues, ClauseEvaluatorCompiler } from "./generated.ts";
 import { type StateSample, sizeVariableNames } from "./sizes.ts";
 
-export interface AtomRow {
+export interface AtomTruthTableRow {
   readonly sample: StateSample;
   readonly tuple: BinderValues;
   readonly plain: Int32Array;
@@ -43,15 +43,19 @@ export class AtomTable {
   /** How often each atom is true. */
   readonly shares: readonly number[];
   /** Rows of samples. There are some typical ones, and one for each clause that a sample has refuted. */
-  readonly refuting: AtomRow[] = [];
-  readonly #signature: ModelSignature;
+  readonly refuting: AtomTruthTableRow[] = [];
+  readonly #signature: InferenceVocabulary;
   readonly #terms: TermsByKind;
   readonly #tuples: ReturnType<ClauseEvaluatorCompiler["tuples"]>;
   readonly #bits: ReturnType<ClauseEvaluatorCompiler["bits"]>;
-  readonly #rows = new WeakMap<StateSample, AtomRow[]>();
+  readonly #rows = new WeakMap<StateSample, AtomTruthTableRow[]>();
   #quantified: QuantifiedAtoms | undefined;
 
-  constructor(signature: ModelSignature, template: ClauseTemplate, typical: readonly StateSample[] = []) {
+  constructor(
+    signature: InferenceVocabulary,
+    template: ClauseTemplate,
+    typical: readonly StateSample[] = [],
+  ) {
     this.template = template;
     this.generator = new ClauseEvaluatorCompiler(template.binders, sizeVariableNames(signature));
     this.#signature = signature;
@@ -82,7 +86,7 @@ export class AtomTable {
     return this.#quantified;
   }
 
-  rowsOf(sample: StateSample): AtomRow[] {
+  rowsOf(sample: StateSample): AtomTruthTableRow[] {
     return getOrCreate(this.#rows, sample, () => {
       const { state, size } = sample;
       const counts = this.template.binders.map(({ over }) =>
@@ -94,7 +98,7 @@ export class AtomTable {
     });
   }
 
-  rowOf(sample: StateSample, tuple: BinderValues): AtomRow {
+  rowOf(sample: StateSample, tuple: BinderValues): AtomTruthTableRow {
     const plain = new Int32Array((this.atoms.length + 31) >> 5);
     this.#bits(sample.state, sample.size.names, tuple, plain);
     spendWorkSteps(this.atoms.length);
@@ -148,12 +152,12 @@ export class QuantifiedAtoms {
     spendWorkSteps(STEPS_PER_ATOM * members.length);
   }
 
-  bitsOf(row: AtomRow): Int32Array {
+  bitsOf(row: AtomTruthTableRow): Int32Array {
     row.quantified ??= this.#evaluate(row);
     return row.quantified;
   }
 
-  #evaluate({ sample: { state, size }, tuple }: AtomRow): Int32Array {
+  #evaluate({ sample: { state, size }, tuple }: AtomTruthTableRow): Int32Array {
     const bits = new Int32Array(this.negatable.length);
     let member = 0;
     for (const { fill, masks, program } of this.#groups) {

@@ -3,7 +3,7 @@
 const DECAY = 1.05;
 const MAX_ACTIVITY = 1e100;
 
-export class ActivityQueue {
+export class VariableActivityHeap {
   readonly #heap: number[] = [];
   /** Where each variable is in the heap; −1 if it is not. */
   readonly #places: number[] = [];

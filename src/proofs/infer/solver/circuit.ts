@@ -11,11 +11,11 @@ export const FALSE_WIRE = 1;
 export const notWire = (wire: Wire): Wire => wire ^ 1;
 
 /** The values that something can have, each with the wire that says so. At most one wire is on. */
-export type WireCases<T> = ReadonlyMap<T, Wire>;
+export type WiresByValue<T> = ReadonlyMap<T, Wire>;
 
-export const constantCases = <T>(value: T): WireCases<T> => new Map([[value, TRUE_WIRE]]);
+export const constantWiresByValue = <T>(value: T): WiresByValue<T> => new Map([[value, TRUE_WIRE]]);
 
-export const truthCases = (wire: Wire): WireCases<boolean> =>
+export const booleanWiresByValue = (wire: Wire): WiresByValue<boolean> =>
   new Map([[true, wire] as const, [false, notWire(wire)] as const].filter(([, when]) => when !== FALSE_WIRE));
 
 export class Circuit {
@@ -35,7 +35,7 @@ export class Circuit {
   }
 
   /** New inputs that choose one of some values, by default the first. */
-  choice<T>(values: readonly T[]): WireCases<T> {
+  choice<T>(values: readonly T[]): WiresByValue<T> {
     if (values.length > MAX_FLAGS) return this.#binaryChoice(values);
     const others = values.slice(1).map(() => this.input());
     for (const [i, one] of others.entries())
@@ -44,7 +44,7 @@ export class Circuit {
     return new Map(values.map((value, i) => [value, wires[i]!]));
   }
 
-  #binaryChoice<T>(values: readonly T[]): WireCases<T> {
+  #binaryChoice<T>(values: readonly T[]): WiresByValue<T> {
     let wires = [TRUE_WIRE];
     while (wires.length < values.length) {
       const bit = this.input();
@@ -74,18 +74,18 @@ export class Circuit {
   }
 
   /** One case for each value among some that exclude each other, and of which one applies. */
-  merged<T>(cases: readonly (readonly [T, Wire])[]): WireCases<T> {
+  merged<T>(cases: readonly (readonly [T, Wire])[]): WiresByValue<T> {
     const wires = new Map<T, Wire[]>();
     for (const [value, wire] of cases)
       if (wire !== FALSE_WIRE) getOrCreate(wires, value, () => []).push(wire);
     return new Map([...wires].map(([value, own]) => [value, wires.size === 1 ? TRUE_WIRE : this.or(own)]));
   }
 
-  map<A, B>(cases: WireCases<A>, code: (value: A) => B): WireCases<B> {
+  map<A, B>(cases: WiresByValue<A>, code: (value: A) => B): WiresByValue<B> {
     return this.merged([...cases].map(([value, wire]) => [code(value), wire]));
   }
 
-  flatMap<A, B>(cases: WireCases<A>, code: (value: A) => WireCases<B>): WireCases<B> {
+  flatMap<A, B>(cases: WiresByValue<A>, code: (value: A) => WiresByValue<B>): WiresByValue<B> {
     const all: [B, Wire][] = [];
     for (const [value, wire] of cases)
       for (const [result, own] of code(value)) all.push([result, this.both(wire, own)]);
@@ -93,7 +93,7 @@ export class Circuit {
   }
 
   /** That the values of two things pass a test. */
-  related<A, B>(some: WireCases<A>, others: WireCases<B>, test: (a: A, b: B) => boolean): Wire {
+  related<A, B>(some: WiresByValue<A>, others: WiresByValue<B>, test: (a: A, b: B) => boolean): Wire {
     const wires: Wire[] = [];
     for (const [a, wire] of some) {
       const passing = [...others].flatMap(([b, own]) => (test(a, b) ? own : []));
@@ -103,7 +103,7 @@ export class Circuit {
   }
 
   /** How many of some wires are on. */
-  count(wires: readonly Wire[]): WireCases<number> {
+  count(wires: readonly Wire[]): WiresByValue<number> {
     let atLeast = [TRUE_WIRE];
     for (const wire of wires.filter((one) => one !== FALSE_WIRE)) {
       const before = atLeast;

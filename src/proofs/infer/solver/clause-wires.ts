@@ -13,12 +13,12 @@ import {
   subexpressions,
 } from "../language/expression.ts";
 import {
+  booleanWiresByValue,
   type Circuit,
-  constantCases,
+  constantWiresByValue,
   FALSE_WIRE,
   notWire,
   TRUE_WIRE,
-  truthCases,
   type Wire,
 } from "./circuit.ts";
 import type { CircuitEncodedItems, CircuitEncodedValue } from "./term-wires.ts";
@@ -39,7 +39,7 @@ const COMPARISONS: { readonly [By in ComparisonOperator]: (a: unknown, b: unknow
   ">=": (a, b) => (a as number) >= (b as number),
 };
 
-const NOTHING: CircuitEncodedValue = constantCases(undefined);
+const NOTHING: CircuitEncodedValue = constantWiresByValue(undefined);
 const noMemo = (): Memo => ({});
 
 /** The values of an expression. Each level of branches is for one of its variables. */
@@ -109,7 +109,7 @@ class Evaluation {
       case "variable":
         return expression === STATE_VARIABLE ? this.#state.data : this.#bindings.get(expression)!.data;
       case "constant":
-        return constantCases(expression.value);
+        return constantWiresByValue(expression.value);
       case "field":
         return circuit.flatMap(
           this.#dataOf(expression.of),
@@ -135,12 +135,14 @@ class Evaluation {
         const [rounds, indices, content] = expression.given.map((part) => this.#dataOf(part));
         return circuit.flatMap(rounds!, (round) =>
           circuit.flatMap(indices!, (index) =>
-            truthCases(this.#areSame(content!, this.#state.replayTo(round as number, index as number))),
+            booleanWiresByValue(
+              this.#areSame(content!, this.#state.replayTo(round as number, index as number)),
+            ),
           ),
         );
       }
       case "compare":
-        return truthCases(
+        return booleanWiresByValue(
           circuit.related(
             this.#dataOf(expression.left),
             this.#dataOf(expression.right),
@@ -150,7 +152,7 @@ class Evaluation {
       case "not":
       case "and":
       case "or":
-        return truthCases(this.wireOf(expression));
+        return booleanWiresByValue(this.wireOf(expression));
       default:
         return this.#quantified(expression);
     }
@@ -187,7 +189,10 @@ class Evaluation {
     const { variable, over, position } = binder;
     const items =
       over.kind === "domain"
-        ? domainValues(over, this.#bounds).map((value) => ({ when: TRUE_WIRE, item: constantCases(value) }))
+        ? domainValues(over, this.#bounds).map((value) => ({
+            when: TRUE_WIRE,
+            item: constantWiresByValue(value),
+          }))
         : this.#itemsOf(over);
     const wires = items.map(({ when, item }, i) => {
       this.#bind(variable, item);
@@ -197,7 +202,7 @@ class Evaluation {
     });
     this.#bindings.delete(variable);
     if (kind === "count") return circuit.count(wires);
-    return truthCases(kind === "every" ? notWire(circuit.or(wires)) : circuit.or(wires));
+    return booleanWiresByValue(kind === "every" ? notWire(circuit.or(wires)) : circuit.or(wires));
   }
 
   #bind(variable: ClauseExpression, data: CircuitEncodedValue): void {

@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Instance, systemOf } from "../../../modelling/model/instance.ts";
-import { branch, type Position, positionExists } from "../../../specifications/ado/ado-r.ts";
+import { branch, isPositionInAdoTree, type Position } from "../../../specifications/ado/ado-r.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import type { Proof } from "../../../verdicts/judge/proof.ts";
 import { readNamedMember } from "../../prove/code/members.ts";
@@ -49,7 +49,7 @@ export interface InductionQuery {
     | undefined;
 }
 
-export class FiniteInduction {
+export class FiniteInductionEncoder {
   readonly #instance: Instance;
   readonly #refinement: { readonly property: string; readonly replay: AdoBranchReplay } | undefined;
   readonly #isRoomChecked: boolean;
@@ -201,7 +201,7 @@ export class FiniteInduction {
 }
 
 const replayTo = ({ rounds }: AdoView, at: Position, replay: AdoBranchReplay): unknown =>
-  positionExists(rounds, at) ? replay(branch(rounds, at)) : undefined;
+  isPositionInAdoTree(rounds, at) ? replay(branch(rounds, at)) : undefined;
 
 /** The wires that are on if some data is a plain value. */
 function wishesFor(data: CircuitEncodedValue, plain: unknown): Wire[] {

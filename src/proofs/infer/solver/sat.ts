@@ -5,7 +5,7 @@
 
 import { growWords } from "../../../search/explore/steps/words.ts";
 import { spendWorkSteps } from "../../prove/logic/work.ts";
-import { ActivityQueue } from "./activity-queue.ts";
+import { VariableActivityHeap } from "./activity-queue.ts";
 
 export type SatAnswer = "sat" | "unsat" | "unknown";
 
@@ -37,7 +37,7 @@ export class SatSolver {
   /** The literal that each variable had last. */
   readonly #phases: number[] = [];
   readonly #isSeen: boolean[] = [];
-  readonly #queue = new ActivityQueue();
+  readonly #queue = new VariableActivityHeap();
   readonly #trail: number[] = [];
   /** Where each level begins in the trail. */
   readonly #starts: number[] = [];

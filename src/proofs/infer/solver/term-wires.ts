@@ -11,18 +11,18 @@ import { SymbolicRecord } from "../../prove/values/record.ts";
 import { type NonUnionValue, SymbolicObject, unionCasesOf, type Value } from "../../prove/values/value.ts";
 import type { Primitive } from "../language/expression.ts";
 import {
+  booleanWiresByValue,
   type Circuit,
-  constantCases,
+  constantWiresByValue,
   FALSE_WIRE,
   notWire,
   TRUE_WIRE,
-  truthCases,
   type Wire,
-  type WireCases,
+  type WiresByValue,
 } from "./circuit.ts";
 
 /** Plain data, in which each part depends on wires. */
-export type CircuitEncodedValue = WireCases<
+export type CircuitEncodedValue = WiresByValue<
   Primitive | CircuitEncodedItems | ReadonlyMap<string, CircuitEncodedValue>
 >;
 
@@ -36,8 +36,8 @@ const MAX_INDICES = 8;
 export class TermCircuitEncoder {
   readonly #circuit: Circuit;
   readonly #wires = new Map<Term, Wire>();
-  readonly #cases = new Map<Term, WireCases<Literal>>();
-  readonly #cells = new Map<FunctionSymbol, Map<string, WireCases<Literal>>>();
+  readonly #cases = new Map<Term, WiresByValue<Literal>>();
+  readonly #cells = new Map<FunctionSymbol, Map<string, WiresByValue<Literal>>>();
 
   constructor(circuit: Circuit) {
     this.#circuit = circuit;
@@ -59,21 +59,24 @@ export class TermCircuitEncoder {
 
   #dataOf(single: NonUnionValue): CircuitEncodedValue {
     if (single instanceof SymbolicRecord)
-      return constantCases(new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])));
-    if (!(single instanceof SymbolicObject)) return single ? this.#casesOf(single) : constantCases(single);
+      return constantWiresByValue(
+        new Map(single.entries().map(([name, field]) => [name, this.dataOf(field)])),
+      );
+    if (!(single instanceof SymbolicObject))
+      return single ? this.#casesOf(single) : constantWiresByValue(single);
     const segments = isIterableObject(single) ? single.items().segments : undefined;
     if (segments === undefined || segments.some(({ binders }) => binders.length > 0))
       return refuseToProve("this size is too large to be written out");
     // An array whose indices begin above 0 has gaps before them.
     const present = segments.filter(({ item }) => item !== undefined);
-    return constantCases(
+    return constantWiresByValue(
       present.map(({ when, item }) => ({ when: this.wireOf(when), item: this.dataOf(item) })),
     );
   }
 
-  #casesOf(term: Term): WireCases<Literal> {
+  #casesOf(term: Term): WiresByValue<Literal> {
     return term.sort === "Bool"
-      ? truthCases(this.wireOf(term))
+      ? booleanWiresByValue(this.wireOf(term))
       : getOrCreate(this.#cases, term, () => this.#value(term));
   }
 
@@ -90,39 +93,40 @@ export class TermCircuitEncoder {
     return this.#value(term).get(true) ?? FALSE_WIRE;
   }
 
-  #value({ operator, operands, details: { value, factors, symbol } }: Term): WireCases<Literal> {
+  #value({ operator, operands, details: { value, factors, symbol } }: Term): WiresByValue<Literal> {
     const circuit = this.#circuit;
     const all = operands.map((operand) => this.#casesOf(operand));
     const combined = (
-      a: WireCases<Literal>,
-      b: WireCases<Literal>,
+      a: WiresByValue<Literal>,
+      b: WiresByValue<Literal>,
       code: (x: number, y: number) => number,
-    ): WireCases<Literal> => circuit.flatMap(a, (x) => circuit.map(b, (y) => code(x as number, y as number)));
+    ): WiresByValue<Literal> =>
+      circuit.flatMap(a, (x) => circuit.map(b, (y) => code(x as number, y as number)));
     switch (operator) {
       case "ite":
         return circuit.flatMap(all[0]!, (isFirst) => all[isFirst ? 1 : 2]!);
       case "sum":
         return all.reduce(
           (sum, part, i) => combined(sum, part, (x, y) => x + factors![i]! * y),
-          constantCases(value!),
+          constantWiresByValue(value!),
         );
       case "div":
         return combined(all[0]!, all[1]!, (x, y) => Math.floor(x / y));
       case "mod":
         return combined(all[0]!, all[1]!, (x, y) => ((x % y) + y) % y);
       case "apply": {
-        const at = (keys: readonly Literal[]): WireCases<Literal> =>
+        const at = (keys: readonly Literal[]): WiresByValue<Literal> =>
           keys.length === all.length
             ? this.#cell(symbol!, keys)
             : circuit.flatMap(all[keys.length]!, (key) => at([...keys, key]));
         return at([]);
       }
       default:
-        return constantCases(value!);
+        return constantWiresByValue(value!);
     }
   }
 
-  #cell(symbol: FunctionSymbol, keys: readonly Literal[]): WireCases<Literal> {
+  #cell(symbol: FunctionSymbol, keys: readonly Literal[]): WiresByValue<Literal> {
     const circuit = this.#circuit;
     const isNew = !this.#cells.has(symbol);
     const cells = getOrCreate(this.#cells, symbol, () => new Map());

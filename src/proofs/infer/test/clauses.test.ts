@@ -10,12 +10,12 @@ import { groupIntoConjuncts } from "../conjuncts.ts";
 import { conjunctsFunctionCode, modelWithConjuncts } from "../invariant-code.ts";
 import { negateExpression } from "../language/expression.ts";
 import { hasRoomForAnotherBinder } from "../language/templates.ts";
-import { wrapCode } from "../layout.ts";
-import { StateSampler, traceToSample } from "../samples.ts";
+import { wrapCodeToLines } from "../layout.ts";
+import { StateSampler, traceLeadingToSample } from "../samples.ts";
 import { buildClause, type Clause, clauseExcludesSample } from "../separate/clause.ts";
 import { SeparatingClauseFinder } from "../separate/separator.ts";
 import { AtomTable } from "../separate/table.ts";
-import { FiniteInduction } from "../solver/finite-induction.ts";
+import { FiniteInductionEncoder } from "../solver/finite-induction.ts";
 import { EVERYTHING, RING } from "./fixtures/models.ts";
 
 const instance = instantiate(EVERYTHING);
@@ -56,7 +56,8 @@ describe("the signature of a model", () => {
 
 test("each sampled state is one step away from its parent", () => {
   const random = new Random(3);
-  for (let i = 0; i < 10; i++) expect(traceToSample(random.pick(reachable)).steps).not.toContain(undefined);
+  for (let i = 0; i < 10; i++)
+    expect(traceLeadingToSample(random.pick(reachable)).steps).not.toContain(undefined);
 });
 
 describe("a random clause", () => {
@@ -67,7 +68,7 @@ describe("a random clause", () => {
     for (const clause of randomClauses(random, 300)) {
       const conjuncts = groupIntoConjuncts([clause], { signature, taken: [], isTyped: false });
       const { name, code } = conjuncts[0]!;
-      const lines = [{ name, code: wrapCode(code).join("\n") }];
+      const lines = [{ name, code: wrapCodeToLines(code).join("\n") }];
       const added = modelWithConjuncts(EVERYTHING, {
         code: conjunctsFunctionCode(lines, signature, false),
         isAlone: false,
@@ -87,7 +88,7 @@ describe("a random clause", () => {
 
   test("means the same in the circuit, before and after a step", () => {
     const random = new Random(2);
-    const induction = new FiniteInduction(size.instance, proof);
+    const induction = new FiniteInductionEncoder(size.instance, proof);
     let found = 0;
     for (const clause of randomClauses(random, 150)) {
       const { name } = random.pick(instance.transitions);
@@ -118,7 +119,7 @@ test("induction seeks no step that breaks a property which is marked as implied 
     ring.properties.map(([name]) => name),
     {},
   );
-  const induction = new FiniteInduction(ring, blankProof(scope));
+  const induction = new FiniteInductionEncoder(ring, blankProof(scope));
   const canFail = (isImplied: boolean): boolean =>
     ring.transitions
       .flatMap(({ name }) => induction.attempts(undefined, name, { isImplied }))
@@ -128,7 +129,7 @@ test("induction seeks no step that breaks a property which is marked as implied 
 
 test("a long conjunct is broken at its loosest operators, and never within a string", () => {
   const long = `x.role === "a || b (${"c".repeat(70)}"`;
-  expect(wrapCode(`(s) => s.all.every((x) => (${long} || x.isUp) && x.term > 0)`)).toEqual([
+  expect(wrapCodeToLines(`(s) => s.all.every((x) => (${long} || x.isUp) && x.term > 0)`)).toEqual([
     "(s) =>",
     "  s.all.every((x) =>",
     "    (",

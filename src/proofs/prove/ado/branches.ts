@@ -1,6 +1,6 @@
 /** The methods on a branch of the ADO's tree, as a symbolic array. The branch has any length, so it is defined by recursion. */
 
-import { positionExists, roundAt } from "../../../specifications/ado/ado-r.ts";
+import { findAdoRound, isPositionInAdoTree } from "../../../specifications/ado/ado-r.ts";
 import { sliceList, symbolicItemsOf } from "../code/lists.ts";
 import { readNamedMember } from "../code/members.ts";
 import type { SymbolicValueLifter } from "../code/program.ts";
@@ -16,7 +16,7 @@ import {
   not,
   tuplesEqual,
 } from "../logic/formulas.ts";
-import { forall, substitution } from "../logic/quantifiers.ts";
+import { forall, makeSubstitution } from "../logic/quantifiers.ts";
 import { isInSpan } from "../logic/sizes.ts";
 import {
   FALSE,
@@ -43,13 +43,13 @@ import {
   integerTermOf,
   isNullish,
   isTruthy,
-  mergeValues,
+  mergeValuesByCondition,
   runBothBranches,
   substituteInValue,
   type Value,
   withoutNullish,
 } from "../values/value.ts";
-import { isRoundTree, methodAt, previousAdoPosition } from "./rules.ts";
+import { isRoundTree, methodAtAdoPosition, previousAdoPosition } from "./rules.ts";
 
 export class SymbolicAdoBranches {
   readonly #program: SymbolicValueLifter;
@@ -69,7 +69,7 @@ export class SymbolicAdoBranches {
   at(rounds: Value, at: Value): SymbolicArray {
     const need = (answer: Value, message: string): void =>
       noteHazard("limit", not(isTruthy(answer)), message, { isOfValues: true });
-    need(this.#run(positionExists, rounds, at), "this position is not in the tree");
+    need(this.#run(isPositionInAdoTree, rounds, at), "this position is not in the tree");
     need(this.#run(isRoundTree, rounds), "a round continues at a position that is not in the tree");
     // The recursion reads these too, and its hazards are lost.
     integerTermOf(readNamedMember(rounds, "length"));
@@ -89,9 +89,9 @@ export class SymbolicAdoBranches {
     for (const printed of [readNamedMember(held, "where"), at]) requirePrintable(printed);
     const isSame = (): Value => equalAsJson(content, callSymbolicFunction(replay, this.at(rounds, at)));
     const holds = isTruthy(
-      runBothBranches(isTruthy(this.#run(positionExists, rounds, at)), isSame, () => FALSE),
+      runBothBranches(isTruthy(this.#run(isPositionInAdoTree, rounds, at)), isSame, () => FALSE),
     );
-    return mergeValues(
+    return mergeValuesByCondition(
       holds,
       TRUE,
       concatenateAsString([literal("the log does not match: "), ANY_OPAQUE_TEXT]),
@@ -105,7 +105,7 @@ export class SymbolicAdoBranches {
     const position = [freshVariable("Int"), freshVariable("Int")];
     if (was.symbol === now.symbol || !areAlike(old.item, next.item)) return undefined;
     const isSame = implies(
-      isTruthy(this.#run(positionExists, before, symbolicAdoPosition(position))),
+      isTruthy(this.#run(isPositionInAdoTree, before, symbolicAdoPosition(position))),
       equals(was.of(...position), now.of(...position)),
     );
     return { term: forall(position, isSame, [[now.of(...position)]]), about: now.symbol };
@@ -118,10 +118,10 @@ export class SymbolicAdoBranches {
       const earlier = this.#run(previousAdoPosition, rounds, symbolicAdoPosition(position));
       const from = coordinates(withoutNullish(earlier));
       // The definition is stated in all states, and would contradict itself where a position came before itself.
-      const descends = hasPlainParent(this.#run(roundAt, rounds, position[0]))
+      const descends = hasPlainParent(this.#run(findAdoRound, rounds, position[0]))
         ? TRUE
         : lexicographicallyLess(from, position);
-      const method = this.#run(methodAt, rounds, symbolicAdoPosition(position));
+      const method = this.#run(methodAtAdoPosition, rounds, symbolicAdoPosition(position));
       // A branch has copies of the methods, so none of them may change later.
       substituteInValue(method, (term) => term);
       const methods = symbolicItemsOf(rounds).segments.flatMap(
@@ -168,7 +168,7 @@ export class SymbolicAdoBranches {
         );
         // Each item is a method of the tree.
         const i = freshVariable("Int");
-        const origin = substitution(
+        const origin = makeSubstitution(
           position,
           position.map((_, j) => {
             const meaning: SymbolMeaning = (world, round, index, k) =>
@@ -227,7 +227,11 @@ function unrollBranch(rounds: SymbolicArray, at: Value): SymbolicArray {
     const isOnBranch = and(when, equals(round, integerTermOf(readNamedMember(item, "round"))));
     const methods = sliceList(symbolicItemsOf(readNamedMember(item, "methods")), ZERO, index).segments;
     [round, index] = coordinates(
-      mergeValues(isOnBranch, readNamedMember(item, "parent"), symbolicAdoPosition([round, index])),
+      mergeValuesByCondition(
+        isOnBranch,
+        readNamedMember(item, "parent"),
+        symbolicAdoPosition([round, index]),
+      ),
     ) as [Term, Term];
     return methods.map((segment) => ({ ...segment, when: and(isOnBranch, segment.when) }));
   });

@@ -4,14 +4,14 @@
  */
 
 import { equal } from "../../../modelling/schema/equal.ts";
-import { isSameData } from "../../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
 import {
   type AdoR,
   branch,
+  findAdoRound,
+  isPositionInAdoTree,
   type Position,
-  positionExists,
   type Round,
-  roundAt,
 } from "../../../specifications/ado/ado-r.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import type { RefinesAdoOptions } from "../../../specifications/refine/refines-ado.ts";
@@ -31,7 +31,7 @@ export const areRoundsWellFormed = (rounds: AdoR): boolean =>
 /** No round vanishes, changes its owner or its parent, loses a method, or undoes a commit. */
 export const preservesRoundHistory = (before: AdoR, after: AdoR): boolean =>
   before.every((was) => {
-    const now = roundAt(after, was.round);
+    const now = findAdoRound(after, was.round);
     if (now === undefined || now.owner !== was.owner || now.committed < was.committed) return false;
     if (now.parent.round !== was.parent.round || now.parent.index !== was.parent.index) return false;
     return (
@@ -41,18 +41,22 @@ export const preservesRoundHistory = (before: AdoR, after: AdoR): boolean =>
   });
 
 /** A new round continues in the tree, and not before an earlier commit. It may adopt methods that the same step invokes. */
-export const pullsAreAllowed = (before: AdoR, after: AdoR): boolean =>
+export const areAdoPullsAllowed = (before: AdoR, after: AdoR): boolean =>
   after.every(({ round, parent }) => {
-    if (roundAt(before, round) !== undefined) return true;
+    if (findAdoRound(before, round) !== undefined) return true;
     const skips = (earlier: Round): boolean =>
       earlier.round < round && earlier.committed >= 0 && isAdoPositionBefore(parent, commitOf(earlier));
-    return parent.round < round && positionExists(after, parent) && !before.some(skips);
+    return parent.round < round && isPositionInAdoTree(after, parent) && !before.some(skips);
   });
 
 /** No later round has adopted less than a new commit. */
-export const pushesAreAllowed = (before: AdoR, after: AdoR, { leastPush = 0 }: RefinesAdoOptions): boolean =>
+export const areAdoPushesAllowed = (
+  before: AdoR,
+  after: AdoR,
+  { leastPush = 0 }: RefinesAdoOptions,
+): boolean =>
   after.every((now) => {
-    if (now.committed <= (roundAt(before, now.round)?.committed ?? -1)) return true;
+    if (now.committed <= (findAdoRound(before, now.round)?.committed ?? -1)) return true;
     return (
       now.committed >= leastPush &&
       !after.some((later) => later.round > now.round && isAdoPositionBefore(later.parent, commitOf(now)))
@@ -60,17 +64,17 @@ export const pushesAreAllowed = (before: AdoR, after: AdoR, { leastPush = 0 }: R
   });
 
 /** Whether a position is among those that its own round has committed. */
-export const isCommitted = (rounds: AdoR, { round, index }: Position): boolean =>
-  index >= 0 && index <= (roundAt(rounds, round)?.committed ?? -1);
+export const isAdoPositionCommitted = (rounds: AdoR, { round, index }: Position): boolean =>
+  index >= 0 && index <= (findAdoRound(rounds, round)?.committed ?? -1);
 
 /** Clients are told the truth. This asks more than a search, which accepts a position that only a later round has committed. */
 export const areClientAnswersCorrect = ({ rounds, answers }: AdoView, options: RefinesAdoOptions): boolean =>
   answers.every(
     ({ at, result }) =>
-      isCommitted(rounds, at) &&
+      isAdoPositionCommitted(rounds, at) &&
       (result === undefined ||
         options.result === undefined ||
-        isSameData(options.result(branch(rounds, at)), result)),
+        isSameJsonValue(options.result(branch(rounds, at)), result)),
   );
 
 export const areParentRoundsEarlier = (rounds: AdoR): boolean =>
@@ -78,7 +82,7 @@ export const areParentRoundsEarlier = (rounds: AdoR): boolean =>
 
 /** Each round continues an earlier one. The rules keep this true; see `theorems.ts`. */
 export const isRoundTree = (rounds: AdoR): boolean =>
-  areParentRoundsEarlier(rounds) && rounds.every(({ parent }) => positionExists(rounds, parent));
+  areParentRoundsEarlier(rounds) && rounds.every(({ parent }) => isPositionInAdoTree(rounds, parent));
 
 /** No round has adopted less than an earlier one has committed. The rules keep this true as well. */
 export const areCommitsAdopted = (rounds: AdoR): boolean =>
@@ -92,11 +96,11 @@ export const areCommitsAdopted = (rounds: AdoR): boolean =>
 
 /** The position of the method before that at `at`; for index 0, the parent. `undefined` at the root, and outside the tree. */
 export function previousAdoPosition(rounds: AdoR, at: Position): Position | undefined {
-  const own = roundAt(rounds, at.round);
-  if (own === undefined || at.round < 1 || !positionExists(rounds, at) || own.parent.round >= at.round)
+  const own = findAdoRound(rounds, at.round);
+  if (own === undefined || at.round < 1 || !isPositionInAdoTree(rounds, at) || own.parent.round >= at.round)
     return undefined;
   return at.index > 1 ? { round: at.round, index: at.index - 1 } : own.parent;
 }
 
-export const methodAt = (rounds: AdoR, { round, index }: Position) =>
-  roundAt(rounds, round)?.methods[index - 1];
+export const methodAtAdoPosition = (rounds: AdoR, { round, index }: Position) =>
+  findAdoRound(rounds, round)?.methods[index - 1];

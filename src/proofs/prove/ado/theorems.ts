@@ -9,21 +9,21 @@ import {
   type AdoR,
   best,
   branch,
+  isPositionInAdoTree,
   type Method,
   type Position,
-  positionExists,
 } from "../../../specifications/ado/ado-r.ts";
 import {
+  areAdoPullsAllowed,
+  areAdoPushesAllowed,
   areCommitsAdopted,
   areRoundsWellFormed,
   isAdoPositionBefore,
-  isCommitted,
+  isAdoPositionCommitted,
   isRoundTree,
-  methodAt,
+  methodAtAdoPosition,
   preservesRoundHistory,
   previousAdoPosition,
-  pullsAreAllowed,
-  pushesAreAllowed,
 } from "./rules.ts";
 
 /** Any two views, and any two positions. */
@@ -40,8 +40,8 @@ const isSound = (rounds: AdoR): boolean =>
 const isStep = (before: AdoR, after: AdoR): boolean =>
   areRoundsWellFormed(after) &&
   preservesRoundHistory(before, after) &&
-  pullsAreAllowed(before, after) &&
-  pushesAreAllowed(before, after, {});
+  areAdoPullsAllowed(before, after) &&
+  areAdoPushesAllowed(before, after, {});
 
 const isPrefix = (start: readonly Method[], whole: readonly Method[]): boolean =>
   start.length <= whole.length && start.every((method, i) => equal(method, whole[i]));
@@ -55,11 +55,11 @@ function byInduction(rounds: AdoR, at: Position, claim: (at: Position) => boolea
 }
 
 const staysAt = (before: AdoR, after: AdoR, at: Position): boolean =>
-  !positionExists(before, at) || equal(branch(before, at), branch(after, at));
+  !isPositionInAdoTree(before, at) || equal(branch(before, at), branch(after, at));
 
 const continuesAt = (rounds: AdoR, commit: Position, at: Position): boolean =>
-  !isCommitted(rounds, commit) ||
-  !positionExists(rounds, at) ||
+  !isAdoPositionCommitted(rounds, commit) ||
+  !isPositionInAdoTree(rounds, at) ||
   isAdoPositionBefore(at, commit) ||
   isPrefix(branch(rounds, commit), branch(rounds, at));
 
@@ -90,11 +90,14 @@ export const ADO_THEOREMS: { readonly [name: string]: (any: AdoTheoremVariables)
   "a committed method is in the committed log"({ after, commit }) {
     if (
       !isSound(after) ||
-      !isCommitted(after, commit) ||
+      !isAdoPositionCommitted(after, commit) ||
       commit.index === 0 ||
       !continuesAt(after, commit, best(after))
     )
       return true;
-    return equal(branch(after, best(after))[branch(after, commit).length - 1], methodAt(after, commit));
+    return equal(
+      branch(after, best(after))[branch(after, commit).length - 1],
+      methodAtAdoPosition(after, commit),
+    );
   },
 };

@@ -4,12 +4,12 @@
  */
 
 import type { Interpretation } from "../evaluate/interpretation.ts";
-import type { FormulaWithExecutionNotes } from "../system/symbolic-system.ts";
+import type { FormulaWithHazards } from "../system/symbolic-system.ts";
 import type { ExecutionHazard } from "../values/execution.ts";
-import { loadCells, stateCellsOf } from "./cells.ts";
+import { loadCellsIntoInterpretation, stateCellsOf } from "./cells.ts";
 import type { TranslationCheckContext } from "./comparison-context.ts";
 import type { ModelTranslation } from "./translation.ts";
-import { interpretationAt } from "./translation.ts";
+import { interpretationAtBounds } from "./translation.ts";
 
 const isLimit = ({ kind }: ExecutionHazard): boolean => kind === "limit";
 
@@ -18,13 +18,13 @@ export class AssumedClaimCheck {
   readonly #scene: TranslationCheckContext;
   /** Has the state after a step, while that of the scene keeps the one before it. */
   readonly #world: Interpretation;
-  readonly #limited: readonly (readonly [string, FormulaWithExecutionNotes])[];
+  readonly #limited: readonly (readonly [string, FormulaWithHazards])[];
   readonly #steps = new Map<string | undefined, number>();
 
   constructor(translation: ModelTranslation, scene: TranslationCheckContext) {
     this.#translation = translation;
     this.#scene = scene;
-    this.#world = interpretationAt(translation, scene.instance.bounds);
+    this.#world = interpretationAtBounds(translation, scene.instance.bounds);
     this.#limited = translation.obligations.assumed.filter(([, { hazards }]) => hazards.some(isLimit));
   }
 
@@ -41,7 +41,7 @@ export class AssumedClaimCheck {
 
     const world = this.#world;
     const isMet = ({ happens }: ExecutionHazard): boolean => world.holds(happens);
-    loadCells(world, stateCellsOf(world, this.#translation.system.root, after));
+    loadCellsIntoInterpretation(world, stateCellsOf(world, this.#translation.system.root, after));
     for (const [, { hazards, presumed = [] }] of shown) {
       const passed = hazards.filter(isLimit).find(isMet);
       if (passed !== undefined && !presumed.some(isMet))

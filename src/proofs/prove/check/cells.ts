@@ -49,7 +49,7 @@ export function stateCellsOf(world: Interpretation, root: StateLayoutNode, state
 const initialTerms = new WeakMap<StateLayoutNode, readonly Term[]>();
 
 /** Makes the arbitrary state this one. Outside its indices, an array has initial values. */
-export function loadCells(world: Interpretation, cells: StateCells): void {
+export function loadCellsIntoInterpretation(world: Interpretation, cells: StateCells): void {
   for (const [part, own] of cells) {
     const initial = getOrCreate(initialTerms, part, () => part.leaf.initial());
     const support = part.leaf.isSet ? [...own.values()].map(({ keys }) => [...keys]) : undefined;

@@ -8,7 +8,7 @@ import { skolemize, splitGoal } from "../logic/goals.ts";
 import type { Term } from "../logic/term.ts";
 import { runWithinWorkBudget } from "../logic/work.ts";
 import type { Obligation } from "../system/obligations.ts";
-import type { FormulaWithExecutionNotes } from "../system/symbolic-system.ts";
+import type { FormulaWithHazards } from "../system/symbolic-system.ts";
 import { AssumedClaimCheck } from "./assumed-limits.ts";
 import { findCircularReasoning } from "./circles.ts";
 import type { TranslationCheckContext } from "./comparison-context.ts";
@@ -165,7 +165,7 @@ export class ClaimTranslationCheck {
 
   #compare(
     name: string,
-    formula: FormulaWithExecutionNotes,
+    formula: FormulaWithHazards,
     test: (plain: ConcreteClaimTests) => boolean,
   ): boolean | undefined {
     const scene = this.#scene;

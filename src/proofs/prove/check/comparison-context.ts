@@ -10,7 +10,7 @@ import { runWithinWorkBudget } from "../logic/work.ts";
 import {
   type CodeLocation,
   type ExecutionHazard,
-  type ExecutionNotes,
+  type HazardsAndWatchpoints,
   type TranslationWatchpoint,
   Unprovable,
 } from "../values/execution.ts";
@@ -18,7 +18,7 @@ import { type BranchCoverage, mayGrowLists, requireQuickLoops } from "./coverage
 import { hasLargeNumbers } from "./random-values.ts";
 import {
   Difference,
-  interpretationAt,
+  interpretationAtBounds,
   type ModelTranslation,
   type TranslationCheckPoint,
 } from "./translation.ts";
@@ -47,7 +47,7 @@ export type PredictedErrors =
   | { readonly kind: "none" | "limit" }
   | { readonly kind: "throws"; readonly hazard: ExecutionHazard };
 
-type Code = Pick<ExecutionNotes, "hazards" | "watchpoints">;
+type Code = Pick<HazardsAndWatchpoints, "hazards" | "watchpoints">;
 
 /** A hazard of a loop may quantify over all numbers, so it cannot always be evaluated. */
 const MAX_STEPS_OF_HAZARD = 5000;
@@ -66,7 +66,7 @@ export class TranslationCheckContext {
 
   constructor(translation: ModelTranslation, instance: Instance, findings: TranslationCheckFindings) {
     this.instance = instance;
-    this.world = interpretationAt(translation, instance.bounds);
+    this.world = interpretationAtBounds(translation, instance.bounds);
     this.findings = findings;
     this.state = instance.root.initial;
   }

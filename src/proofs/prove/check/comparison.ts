@@ -5,10 +5,10 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { type ConcreteDatum, defaultDatumOfSort, tupleKey } from "../logic/data.ts";
-import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
+import { exceedsCapacity, isStateValueOutOfRangeError } from "../system/overflows.ts";
 import type { SymbolicParameter, SymbolicStep } from "../system/symbolic-system.ts";
 import { concretizeValue, matchesConcreteValue } from "../values/concrete.ts";
-import { findCellMismatch, loadCells, type StateCells, stateCellsOf } from "./cells.ts";
+import { findCellMismatch, loadCellsIntoInterpretation, type StateCells, stateCellsOf } from "./cells.ts";
 import { ClaimTranslationCheck } from "./claim-comparison.ts";
 import {
   type PredictedErrors,
@@ -18,14 +18,14 @@ import {
 import { OperandTranslationCheck } from "./operand-comparison.ts";
 import {
   ConcreteStepRunner,
-  hasLargePicks,
+  hasLargeParameterPicks,
   type ParameterPicks,
   pickedChoiceIndex,
   stepLabelFromValues,
   type ValueOrThrown,
 } from "./plain-steps.ts";
 import { SampleAudit } from "./sample-audit.ts";
-import { entryFunctionLocation, type ModelTranslation, mayBeEndless } from "./translation.ts";
+import { entryFunctionLocation, type ModelTranslation, mayLoopForever } from "./translation.ts";
 
 /** A value that the formulas allow for a parameter. */
 interface Offer {
@@ -59,7 +59,7 @@ export class StepTranslationCheck {
     const { scene } = this;
     scene.enter(state);
     this.#cells = stateCellsOf(scene.world, this.#translation.system.root, state);
-    loadCells(scene.world, this.#cells);
+    loadCellsIntoInterpretation(scene.world, this.#cells);
     this.#claims.ofState();
   }
 
@@ -71,13 +71,13 @@ export class StepTranslationCheck {
     const { scene, plain } = this;
     const step = this.#translation.obligations.step(action);
     const transition = plain.transition(action);
-    scene.begin(() => `${transition.name}(…)`, hasLargePicks(transition, picks));
+    scene.begin(() => `${transition.name}(…)`, hasLargeParameterPicks(transition, picks));
     const values = this.#choose(action, picks);
     if (values === undefined) return undefined;
     scene.stepText = () => stepLabelFromValues(transition, values).text;
 
     const trouble = scene.troubleIn(step);
-    const isEndless = trouble.kind === "limit" && mayBeEndless(step);
+    const isEndless = trouble.kind === "limit" && mayLoopForever(step);
     const result = isEndless ? { value: undefined } : plain.run(scene.state, transition, values);
     if ("error" in result && exceedsCapacity(this.#translation.unlimited, result.error)) return undefined;
     this.#compareResults(step, trouble, result);
@@ -213,7 +213,7 @@ export class StepTranslationCheck {
     const { instance, world } = this.scene;
     return (
       this.#translation.scope.assumeInRange === true &&
-      isOverflow(instance.root, error) &&
+      isStateValueOutOfRangeError(instance.root, error) &&
       hazards.find(({ happens }) => world.holds(happens))?.overflows !== undefined
     );
   }

@@ -17,7 +17,7 @@ import type {
 
 /** Code that runs in a state: `"state"` stands for the claims about it, and an action for its steps. The action `undefined` is `init`. */
 export type StateCodeOrigin = "state" | { readonly action: string | undefined };
-export type CodeOrigin = "system" | StateCodeOrigin;
+export type CoveredCodeOrigin = "system" | StateCodeOrigin;
 
 /** One way that some code can go: a {@link BranchWatchpoint} with all its occurrences in the formulas, and how often it was covered. */
 export interface BranchCoverageEntry {
@@ -26,7 +26,7 @@ export interface BranchCoverageEntry {
   readonly outcome: string;
   readonly of: BranchWatchpoint["of"];
   /** Some conditions under which it goes that way. They may have the variables of loops. */
-  readonly visits: { readonly origin: CodeOrigin; readonly when: Term }[];
+  readonly visits: { readonly origin: CoveredCodeOrigin; readonly when: Term }[];
   /** How often a comparison has gone that way, without an error. */
   count: number;
   /** Whether a comparison that ended in an error has gone that way. Some ways always end in one. */
@@ -84,7 +84,7 @@ export class BranchCoverage {
   }
 
   /** Registers the branches of some code, so that {@link note} can count them. */
-  watch(origin: CodeOrigin, watchpoints: readonly TranslationWatchpoint[]): void {
+  watch(origin: CoveredCodeOrigin, watchpoints: readonly TranslationWatchpoint[]): void {
     const prepare = (watchpoint: TranslationWatchpoint): Watched[] => {
       if (watchpoint.kind === "loop")
         return [{ ...watchpoint, inner: watchpoint.watchpoints.flatMap(prepare) }];
@@ -157,7 +157,9 @@ export const mayGrowLists = (watchpoints: readonly TranslationWatchpoint[]): boo
   );
 
 /** The extents that the bounds alone decide. They tell whether a size is too slow before any state is tried. */
-export function workExtentsFromBounds(watchpoints: readonly TranslationWatchpoint[]): WorkSizeWatchpoint[] {
+export function boundsOnlyWorkWatchpoints(
+  watchpoints: readonly TranslationWatchpoint[],
+): WorkSizeWatchpoint[] {
   const all = (some: readonly TranslationWatchpoint[]): WorkSizeWatchpoint[] =>
     some.flatMap((one) => (one.kind === "loop" ? all(one.watchpoints) : one.kind === "extent" ? [one] : []));
   const different = new Map(all(watchpoints).map((one) => [`${one.amount.id} ${one.most}`, one]));

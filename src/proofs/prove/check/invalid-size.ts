@@ -13,7 +13,7 @@ const TOO_LARGE = /too many|are exact up to/;
  * Moves from an invalid size towards the size of the search, by bisection in each bound, to an invalid size beside a valid one.
  * @returns that size with its reason, as in `nodes=6: …`; `undefined` if the model is valid at `start`
  */
-export function firstInvalidSize(searched: Instance, start: Assignments): string | undefined {
+export function describeBoundaryInvalidSize(searched: Instance, start: Assignments): string | undefined {
   const reasonAt = (bounds: Assignments): string | undefined => {
     const built = tryModelCode(() => instantiateUnpacked(searched.model, bounds, searched.budgets));
     const reason = "error" in built && isThrownByEngine(built.error) ? thrownText(built.error) : undefined;

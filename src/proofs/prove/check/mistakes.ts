@@ -15,8 +15,8 @@ import { typesIn } from "../../../modelling/schema/parts.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
 import {
   type AbsentFieldRead,
-  type ExecutionNotes,
-  type SuspectedMistake,
+  type HazardsAndWatchpoints,
+  type SuspectedModelMistakeKind,
   Unprovable,
 } from "../values/execution.ts";
 import type { ModelTranslation } from "./translation.ts";
@@ -32,11 +32,11 @@ export function assumptionsAboutCode(
       .map(({ claim, action = "init", formula }) => ({ name: claim || action, formula })),
     ...obligations.before.map(([{ name }, formula]) => ({ name, formula })),
   ];
-  const about = (isMeant: (code: ExecutionNotes) => boolean, id: AssumptionId): string[] => {
+  const about = (isMeant: (code: HazardsAndWatchpoints) => boolean, id: AssumptionId): string[] => {
     const names = new Set(all.filter(({ formula }) => isMeant(formula)).map(({ name }) => name));
     return assumptionTextsAbout(id, [...names]);
   };
-  const has = (doubt: SuspectedMistake) => (code: ExecutionNotes) => code.doubts.has(doubt);
+  const has = (doubt: SuspectedModelMistakeKind) => (code: HazardsAndWatchpoints) => code.doubts.has(doubt);
   const mayBeMisspelt = spellingTest(instance);
   return [
     ...(system.namedTypes.some((type) => Object.hasOwn(type, "print"))
@@ -60,7 +60,7 @@ export function assumptionsAboutCode(
 }
 
 /** @throws Unprovable if some code surely misspells a field */
-export function requireKnownFields(instance: Instance, code: readonly ExecutionNotes[]): void {
+export function requireKnownFields(instance: Instance, code: readonly HazardsAndWatchpoints[]): void {
   const all = code.flatMap(({ absences }) => absences).filter(spellingTest(instance));
   for (const { name, isStored, fields, place } of all)
     if (name !== undefined && (isStored || keyOf(fields) === HEAD_OF_CHANNEL))

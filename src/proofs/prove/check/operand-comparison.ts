@@ -8,7 +8,7 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { iterableToArray } from "../../../modelling/schema/drafts/collection.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { runWithinWorkBudget } from "../logic/work.ts";
-import { UNKNOWN_DATA } from "../values/concrete.ts";
+import { UNKNOWN_CONCRETE_VALUE } from "../values/concrete.ts";
 import type { CodeLocation, TranslationWatchpoint } from "../values/execution.ts";
 import type { TranslationCheckContext } from "./comparison-context.ts";
 import { type ConcreteClaimTests, concreteClaimTests } from "./plain-claims.ts";
@@ -181,7 +181,9 @@ export class OperandCollector {
 }
 
 const isKnown = (data: unknown): boolean =>
-  typeof data === "object" && data !== null ? Object.values(data).every(isKnown) : data !== UNKNOWN_DATA;
+  typeof data === "object" && data !== null
+    ? Object.values(data).every(isKnown)
+    : data !== UNKNOWN_CONCRETE_VALUE;
 
 /** The same for a draft and its contents, and for any order of fields. */
 function textOf(value: unknown): string {

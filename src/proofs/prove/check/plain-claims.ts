@@ -114,8 +114,8 @@ function addRules(
   });
   const guards = {
     history: rules.preservesRoundHistory,
-    pull: rules.pullsAreAllowed,
-    push: rules.pushesAreAllowed,
+    pull: rules.areAdoPullsAllowed,
+    push: rules.areAdoPushesAllowed,
   };
   for (const [part, test] of Object.entries(guards)) {
     steps.set(`${name}/${part}`, (before, after) => test(view(before!).rounds, view(after).rounds, options));

@@ -1,17 +1,17 @@
 /** Single steps of the plain implementation, with a given choice of parameters. */
 
 import type { Random } from "../../../base/random.ts";
-import { BREACH_MESSAGES, Breach } from "../../../modelling/model/audit/breach.ts";
+import { Breach, PURITY_BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
 import {
   ReusableDraft,
-  rebindChoice,
+  rebindChoiceToDraft,
   type StepLabel,
   statePartValue,
   stepLabelOf,
 } from "../../../modelling/model/plain.ts";
 import type { Domain } from "../../../modelling/schema/domain.ts";
-import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports, runRethrowingSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { spendOneWorkStep } from "../logic/work.ts";
 import { hasLargeNumbers, type RandomValues } from "./random-values.ts";
@@ -23,7 +23,7 @@ export type ParameterPicks = readonly unknown[];
 export const isChosenFromType = ({ within, type }: Domain<unknown>): boolean =>
   within === undefined && type !== undefined;
 
-export const randomPicks = (
+export const randomParameterPicks = (
   { parameters }: Transition,
   values: RandomValues,
   random: Random,
@@ -32,7 +32,7 @@ export const randomPicks = (
     isChosenFromType(domain) ? domain.type!.taken(values.of(domain.type!), "") : random.below(2 ** 20),
   );
 
-export const hasLargePicks = ({ parameters }: Transition, picks: ParameterPicks): boolean =>
+export const hasLargeParameterPicks = ({ parameters }: Transition, picks: ParameterPicks): boolean =>
   hasLargeNumbers(picks.filter((_, i) => isChosenFromType(parameters[i]![1])));
 
 /** What plain code has given, or thrown. */
@@ -42,7 +42,7 @@ export type ValueOrThrown<T> = { readonly value: T } | { readonly error: unknown
 export function tryModelCode<T>(code: () => T): ValueOrThrown<T> {
   spendOneWorkStep();
   try {
-    return { value: runWithSignalsMuted(() => runRethrowingSwallowed(code)) };
+    return { value: runDiscardingModelReports(() => runRethrowingSwallowed(code)) };
   } catch (error) {
     return { error };
   }
@@ -76,10 +76,13 @@ export class ConcreteStepRunner {
   run(state: object, transition: Transition, values: readonly unknown[]): ValueOrThrown<object | undefined> {
     return tryModelCode(() => {
       const draft = this.#stage.show(state);
-      const answer = transition.body(draft, rebindChoice(draft, transition, choiceOf(transition, values)));
+      const answer = transition.body(
+        draft,
+        rebindChoiceToDraft(draft, transition, choiceOf(transition, values)),
+      );
       const after = this.#stage.state;
       if (answer === false && !hasSameJsonText(after, state))
-        throw new Breach(`the body ${BREACH_MESSAGES.wrote}`);
+        throw new Breach(`the body ${PURITY_BREACH_MESSAGES.wrote}`);
       if (answer === false) return undefined;
       return transition.budget === undefined ? after : { ...after, spent: Reflect.get(state, "spent") };
     });

@@ -4,21 +4,21 @@
  */
 
 import type { Random } from "../../../base/random.ts";
-import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../modelling/schema/drafts/alarm.ts";
 import {
   type AnySchemaType,
   assignedPlainValue,
   type Scalar,
 } from "../../../modelling/schema/drafts/type.ts";
-import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
-import { ListPlace } from "../../../modelling/schema/types/list.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
+import { MutableListType } from "../../../modelling/schema/types/list.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { OptionType, RangeType, SequenceType } from "../../../modelling/schema/types/values.ts";
-import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
+import { unwrapInternedWideType } from "../../../modelling/schema/types/wide.ts";
 import { spendOneWorkStep, spendWorkSteps } from "../logic/work.ts";
 
 /** A loop up to a larger number may take long, so a list or set gets more items only if the code has that number. */
@@ -81,7 +81,7 @@ export class RandomValues {
   /** Data that the type takes. The elements of a set may repeat, and come in any order. */
   of(given: AnySchemaType): unknown {
     spendOneWorkStep();
-    const type = unwrapWide(given);
+    const type = unwrapInternedWideType(given);
     if (type instanceof RangeType) return this.number(type.low, type.high);
     const isRepeated = this.#earlier.has(type) && this.#random.oneIn(5);
     if (!isRepeated) this.#earlier.set(type, this.#fromCode(type) ?? this.#fresh(type));
@@ -90,11 +90,11 @@ export class RandomValues {
 
   /** Data in which each number is the least or the greatest, and each list or set is empty or longer than a number in the code. */
   extreme(given: AnySchemaType): unknown {
-    const type = unwrapWide(given);
+    const type = unwrapInternedWideType(given);
     const random = this.#random;
-    if (type instanceof RecordPlace)
+    if (type instanceof MutableRecordType)
       return Object.fromEntries(type.fields.map(([name, field]) => [name, this.extreme(field)]));
-    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
+    if (type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType) {
       const items = [this.extreme(itemOf(type)), this.extreme(itemOf(type))];
       spendWorkSteps(type.index.size * numbersIn(items).length);
       return Array.from({ length: type.index.size }, () => random.pick(items));
@@ -102,10 +102,10 @@ export class RandomValues {
     if (random.oneIn(2)) return type.initial;
     if (type instanceof RangeType) return type.high;
     const long = Math.max(...this.#notable.filter((one) => one <= MAX_RANDOM_LIST_LENGTH)) + random.below(2);
-    if (type instanceof ListPlace || type instanceof SequenceType)
+    if (type instanceof MutableListType || type instanceof SequenceType)
       return Array.from({ length: Math.min(long, type.max) }, () => this.of(type.item));
-    if (!(type instanceof SetPlace)) return this.of(type);
-    const item = unwrapWide(type.item) as Scalar<unknown>;
+    if (!(type instanceof MutableSetType)) return this.of(type);
+    const item = unwrapInternedWideType(type.item) as Scalar<unknown>;
     const length = Math.min(long, type.capacity, type.isBag ? Infinity : item.size);
     return Array.from({ length }, (_, code) => item.decode(code % item.size));
   }
@@ -113,7 +113,7 @@ export class RandomValues {
   /** Now and then, an array of the code that the type takes, or all of it but one item. */
   #fromCode(type: AnySchemaType): unknown {
     const random = this.#random;
-    const isListed = [SetPlace, ListPlace, SequenceType, SubsetType, ScalarArrayPlace].some(
+    const isListed = [MutableSetType, MutableListType, SequenceType, SubsetType, MutableScalarArrayType].some(
       (kind) => type instanceof kind,
     );
     if (!isListed || this.#arrays.length === 0 || !random.oneIn(4)) return undefined;
@@ -121,7 +121,7 @@ export class RandomValues {
     this.#recent = [...array];
     const items = random.oneIn(2) ? array : array.toSpliced(random.below(array.length), 1);
     try {
-      return runWithSignalsMuted(() => assignedPlainValue(type, items, ""));
+      return runDiscardingModelReports(() => assignedPlainValue(type, items, ""));
     } catch {
       return undefined;
     }
@@ -130,12 +130,12 @@ export class RandomValues {
   #fresh(type: AnySchemaType): unknown {
     const many = (item: AnySchemaType, length: number): unknown[] =>
       Array.from({ length }, () => this.of(item));
-    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+    if (type instanceof MutableRecordType || type instanceof RecordValueType) {
       const fields = type.fields.map(([name, field]) => [name, this.of(field)]);
       const tag = type instanceof RecordValueType ? type.tag : undefined;
       return Object.fromEntries(tag === undefined ? fields : [["type", tag], ...fields]);
     }
-    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
+    if (type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType) {
       // With many nodes, a state in which all differ passes no guard.
       const item = itemOf(type);
       const isSparse = this.#random.oneIn(2);
@@ -143,9 +143,9 @@ export class RandomValues {
       const isUsual = (): boolean => isSparse && !this.#random.oneIn(Math.ceil(type.index.size / 2));
       return Array.from({ length: type.index.size }, () => (isUsual() ? usual : this.of(item)));
     }
-    if (type instanceof ListPlace || type instanceof SequenceType)
+    if (type instanceof MutableListType || type instanceof SequenceType)
       return many(type.item, this.#length(0, type.max));
-    if (type instanceof SetPlace) {
+    if (type instanceof MutableSetType) {
       const isDense = !type.isBag && type.item.size <= MAX_ITEMS && this.#random.oneIn(3);
       return isDense
         ? this.#some(type.item, this.number(0, Math.min(type.item.size, roomOf(type))))
@@ -169,20 +169,22 @@ export class RandomValues {
 
   /** Data that differs from `value` in one small part. */
   changed(given: AnySchemaType, value: unknown): unknown {
-    const type = unwrapWide(given);
+    const type = unwrapInternedWideType(given);
     const random = this.#random;
     if (random.oneIn(8)) return this.of(type);
-    if ((type instanceof RecordPlace || type instanceof RecordValueType) && type.fields.length > 0) {
+    if ((type instanceof MutableRecordType || type instanceof RecordValueType) && type.fields.length > 0) {
       const [name, field] = random.pick(type.fields);
       return { ...(value as object), [name]: this.changed(field, Reflect.get(value as object, name)) };
     }
     if (type instanceof OptionType && value !== null) return this.changed(type.some, value);
-    const hasLength = type instanceof ListPlace || type instanceof SequenceType || type instanceof SetPlace;
-    if (!(hasLength || type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace))
+    const hasLength =
+      type instanceof MutableListType || type instanceof SequenceType || type instanceof MutableSetType;
+    if (!(hasLength || type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType))
       return this.of(type);
     const items = value as readonly unknown[];
     const item = itemOf(type);
-    const hasRoom = hasLength && items.length + 1 <= (type instanceof SetPlace ? roomOf(type) : type.max);
+    const hasRoom =
+      hasLength && items.length + 1 <= (type instanceof MutableSetType ? roomOf(type) : type.max);
     if (items.length === 0) return hasRoom ? [this.of(item)] : items;
     const at = this.number(0, items.length - 1);
     if (hasLength && random.oneIn(3)) return items.toSpliced(at, 1);

@@ -5,7 +5,7 @@ import { type Instance, instantiateUnpacked, systemOf } from "../../../modelling
 import { isThrownByEngine } from "../../../modelling/model/stack.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { findReorderedTypeKinds } from "../../../modelling/schema/common-order.ts";
-import { withTypeMode } from "../../../modelling/schema/drafts/boundless.ts";
+import { withSchemaTypeMode } from "../../../modelling/schema/drafts/boundless.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
 import { readNamedMember } from "../code/members.ts";
@@ -16,16 +16,21 @@ import { AdoSpecification } from "../system/vocabulary.ts";
 import { concretizeValue } from "../values/concrete.ts";
 import {
   type CodeLocation,
-  type ExecutionNotes,
   executeHazardFree,
+  type HazardsAndWatchpoints,
   NO_CODE_LOCATION,
   Unprovable,
 } from "../values/execution.ts";
 import { type BranchCoverage, requireQuickLoops } from "./coverage.ts";
-import { firstInvalidSize } from "./invalid-size.ts";
+import { describeBoundaryInvalidSize } from "./invalid-size.ts";
 import type { OperandCollector } from "./operand-comparison.ts";
 import { tryModelCode } from "./plain-steps.ts";
-import { Difference, entryFunctionLocation, interpretationAt, type ModelTranslation } from "./translation.ts";
+import {
+  Difference,
+  entryFunctionLocation,
+  interpretationAtBounds,
+  type ModelTranslation,
+} from "./translation.ts";
 
 interface Building {
   readonly bounds: Assignments;
@@ -48,7 +53,7 @@ export function instantiateAndCompareSystem(
   { bounds, coverage, operands, unbuilt, invalid }: Building,
 ): Instance | undefined {
   const { setup, refusals } = translation.system;
-  const world = interpretationAt(translation, bounds);
+  const world = interpretationAtBounds(translation, bounds);
   const differ = (what: string, place = entryFunctionLocation(setup)): never => {
     throw new Difference(place, what, { bounds });
   };
@@ -65,7 +70,7 @@ export function instantiateAndCompareSystem(
     if (isBuilt && Object.entries(bounds).every(([name, value]) => value <= like.bounds[name]! + 1))
       unbuilt.push(`${assignmentsText(bounds)}: ${thrownText(built.error)}`);
     else if (isBuilt) {
-      const first = firstInvalidSize(like, bounds);
+      const first = describeBoundaryInvalidSize(like, bounds);
       if (first !== undefined) invalid.add(first);
     }
     coverage.note(world, setup.watchpoints, true);
@@ -78,7 +83,7 @@ export function instantiateAndCompareSystem(
   requireSameParts(translation, built.value, world, differ);
   const system = operands.code.systemOf(like.model);
   const all = { ...translation.scope.fixed, ...bounds };
-  const real = () => withTypeMode("unpacked", () => system(all, like.budgets));
+  const real = () => withSchemaTypeMode("unpacked", () => system(all, like.budgets));
   const mismatch = operands.mismatchIn({ world, watchpoints: setup.watchpoints, real });
   if (mismatch !== undefined) differ(mismatch.what, mismatch.place);
   coverage.note(world, setup.watchpoints, false);
@@ -88,7 +93,7 @@ export function instantiateAndCompareSystem(
 /** Real values that are equal have one order, that of the first type, and the formulas do not know it.  @throws Unprovable */
 export function requireDeclaredOrdersKept(
   types: readonly AnySchemaType[],
-  code: readonly Pick<ExecutionNotes, "listings">[],
+  code: readonly Pick<HazardsAndWatchpoints, "listings">[],
 ): void {
   const { subset, record } = findReorderedTypeKinds(types);
   const [listing] = code.flatMap(({ listings }) => listings);

@@ -8,7 +8,7 @@ import { atMost } from "../logic/formulas.ts";
 import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { subterms, type Term } from "../logic/term.ts";
 import type { ModelTranslation } from "./translation.ts";
-import { interpretationAt } from "./translation.ts";
+import { interpretationAtBounds } from "./translation.ts";
 
 /** The large sizes: values for all bounds together, and one for each bound alone. That is above 16, where subsets get another order. */
 const LARGE = { all: [7, 13], one: 17 };
@@ -76,7 +76,7 @@ export function translationCheckSizes(
 
 /** `undefined` where a number is not exact. */
 const holdsAt = (translation: ModelTranslation, bounds: Assignments, test: Term): boolean | undefined =>
-  tryWithSafeIntegers(() => interpretationAt(translation, bounds).holds(test));
+  tryWithSafeIntegers(() => interpretationAtBounds(translation, bounds).holds(test));
 
 const MAX_RAISE = 128;
 

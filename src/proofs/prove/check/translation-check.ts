@@ -13,23 +13,23 @@ import { subterms, type Term } from "../logic/term.ts";
 import { runWithinWorkBudget, workStepsSpent } from "../logic/work.ts";
 import type { SymbolicStore } from "../state/store.ts";
 import type { Obligation } from "../system/obligations.ts";
-import type { FormulaWithExecutionNotes } from "../system/symbolic-system.ts";
+import type { FormulaWithHazards } from "../system/symbolic-system.ts";
 import { messageWithLocation, type WorkSizeWatchpoint } from "../values/execution.ts";
 import type { ViolatingStep } from "./comparison-context.ts";
 import {
   BranchCoverage,
   type BranchCoverageEntry,
-  type CodeOrigin,
+  boundsOnlyWorkWatchpoints,
+  type CoveredCodeOrigin,
   isMissedBranch,
   isRareBranch,
-  workExtentsFromBounds,
 } from "./coverage.ts";
 import { AssumedFactTester } from "./facts.ts";
 import { requireKnownFields } from "./mistakes.ts";
 import { OperandCollector } from "./operand-comparison.ts";
 import { countStateCells, instantiateAndCompareSystem, requireDeclaredOrdersKept } from "./same-system.ts";
 import { translationCheckSizes } from "./sizes.ts";
-import { interpretationAt, type ModelTranslation } from "./translation.ts";
+import { interpretationAtBounds, type ModelTranslation } from "./translation.ts";
 import { type TranslationTestBench, TranslationTrialAtSize } from "./trial.ts";
 
 /** The steps of evaluation for all sizes together. Ten million take a second or two. */
@@ -63,7 +63,7 @@ export class TranslationCheck {
   readonly #trials = new Map<string, TranslationTrialAtSize | undefined>();
   /** Collects the operands in the code of `system`. */
   readonly #operands = new OperandCollector();
-  readonly #formulas: readonly FormulaWithExecutionNotes[];
+  readonly #formulas: readonly FormulaWithHazards[];
   readonly #extents: readonly WorkSizeWatchpoint[];
   readonly #stepsOfSize: number;
   /** How many values a state of the search has. */
@@ -74,7 +74,7 @@ export class TranslationCheck {
     const { system, obligations, steps } = translation;
     const coverage = new BranchCoverage();
     const actions = [...steps.keys()];
-    const code: (readonly [CodeOrigin, FormulaWithExecutionNotes])[] = [
+    const code: (readonly [CoveredCodeOrigin, FormulaWithHazards])[] = [
       ["system", system.setup],
       ...obligations.before.map(([, formula]) => ["state", formula] as const),
       ...actions.map((action) => [{ action }, obligations.step(action)] as const),
@@ -104,7 +104,7 @@ export class TranslationCheck {
     const all = [...code.flatMap(([, one]) => [...one.constants]), ...folded];
     const constants = [...new Map(all.map((one) => [String(one), one])).values()];
     const numbers = constants.filter((one) => typeof one === "number");
-    this.#extents = workExtentsFromBounds(
+    this.#extents = boundsOnlyWorkWatchpoints(
       [...code.map(([, one]) => one), ...actions.flatMap((one) => obligations.step(one).parameters)].flatMap(
         ({ watchpoints }) => watchpoints,
       ),
@@ -129,7 +129,7 @@ export class TranslationCheck {
     this.#instance = instance;
     const sizes = translationCheckSizes(translation, instance, { formulas, numbers });
     [this.sizes, this.sizesOfNumbers] = [sizes.all.slice(0, MAX_SIZES), sizes.ofNumbers];
-    this.#cells = countStateCells(system.root, interpretationAt(translation, instance.bounds));
+    this.#cells = countStateCells(system.root, interpretationAtBounds(translation, instance.bounds));
     const effort = Math.min(
       EFFORT.most,
       EFFORT.least + EFFORT.forEachTerm * terms.length + EFFORT.forEachCell * this.#cells,
@@ -230,7 +230,7 @@ export class TranslationCheck {
       );
       // Each instance settles the order of fields in shared types anew, so the test is repeated at each size.
       if (instance !== undefined) requireDeclaredOrdersKept(stateAndParameterTypes(instance), this.#formulas);
-      const world = interpretationAt(translation, bounds);
+      const world = interpretationAtBounds(translation, bounds);
       const amounts =
         instance && countStateCells(translation.system.root, world) <= this.#cells + MAX_CELLS
           ? ifSmall(() => this.#extents.map(({ amount }) => world.value(amount) as number))
@@ -281,7 +281,7 @@ export class TranslationCheck {
   }
 }
 
-const termsIn = ({ term, hazards }: FormulaWithExecutionNotes): Term[] => [
+const termsIn = ({ term, hazards }: FormulaWithHazards): Term[] => [
   term,
   ...hazards.flatMap(({ when, surely }) => [when, surely]),
 ];

@@ -2,7 +2,7 @@
 
 import { type Assignments, assignmentsText } from "../../../modelling/model/assignments.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { fieldLine, printedFields } from "../../../modelling/schema/fields.ts";
+import { formatPrintedField, printedFields } from "../../../modelling/schema/fields.ts";
 import type { ProofScope } from "../../../verdicts/judge/proof.ts";
 import type { ToolOrModelFailure } from "../../../verdicts/judge/run.ts";
 import { Interpretation } from "../evaluate/interpretation.ts";
@@ -11,7 +11,7 @@ import type { Obligation, ObligationGenerator } from "../system/obligations.ts";
 import type { SymbolicSystem } from "../system/symbolic-system.ts";
 import {
   type CodeLocation,
-  type ExecutionNotes,
+  type HazardsAndWatchpoints,
   messageWithLocation,
   NO_CODE_LOCATION,
 } from "../values/execution.ts";
@@ -32,7 +32,7 @@ export interface ModelTranslation {
 }
 
 /** An interpretation in which the bounds have these values. */
-export function interpretationAt(
+export function interpretationAtBounds(
   { system }: Pick<ModelTranslation, "system">,
   bounds: Assignments,
 ): Interpretation {
@@ -62,16 +62,16 @@ export class Difference extends Error {
       message: `${this.message}\nThis is a defect of Muchado. Please report it; the same code may be read correctly in other words.`,
       step: step ?? null,
       state: state ?? null,
-      fields: root && state ? printedFields(root, state).map(fieldLine) : null,
+      fields: root && state ? printedFields(root, state).map(formatPrintedField) : null,
       way: null,
     };
   }
 }
 
 /** The model's function that some code begins with. */
-export const entryFunctionLocation = ({ entered }: Pick<ExecutionNotes, "entered">): CodeLocation =>
+export const entryFunctionLocation = ({ entered }: Pick<HazardsAndWatchpoints, "entered">): CodeLocation =>
   entered.find((place) => place.isOfModel()) ?? NO_CODE_LOCATION;
 
 /** Whether some code has a loop that may not end, at least in states that no run reaches. */
-export const mayBeEndless = ({ hazards }: Pick<ExecutionNotes, "hazards">): boolean =>
+export const mayLoopForever = ({ hazards }: Pick<HazardsAndWatchpoints, "hazards">): boolean =>
   hazards.some((one) => one.mayBeEndless);

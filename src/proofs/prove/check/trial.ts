@@ -12,9 +12,9 @@ import { StepTranslationCheck } from "./comparison.ts";
 import type { TranslationCheckFindings } from "./comparison-context.ts";
 import { type BranchCoverageEntry, takesBranch } from "./coverage.ts";
 import type { AssumedFactTester } from "./facts.ts";
-import { hasLargePicks, type ParameterPicks, randomPicks } from "./plain-steps.ts";
+import { hasLargeParameterPicks, type ParameterPicks, randomParameterPicks } from "./plain-steps.ts";
 import { hasLargeNumbers, RandomValues } from "./random-values.ts";
-import { entryFunctionLocation, type ModelTranslation, mayBeEndless } from "./translation.ts";
+import { entryFunctionLocation, type ModelTranslation, mayLoopForever } from "./translation.ts";
 
 /** A state, and perhaps a step from it. For `init`, the state is the initial one. */
 export interface StepSample {
@@ -272,7 +272,7 @@ export class TranslationTrialAtSize {
   }
 
   #anyPicks(transition: Transition): ParameterPicks {
-    return randomPicks(transition, this.#values, this.#bench.random);
+    return randomParameterPicks(transition, this.#values, this.#bench.random);
   }
 
   /** Nothing limits the real code here, and it may loop up to any number in the state, so large ones are left out. */
@@ -280,12 +280,12 @@ export class TranslationTrialAtSize {
     const step = this.#bench.translation.obligations.step(
       transition === this.instance.init ? undefined : transition.name,
     );
-    if (mayBeEndless(step) || hasLargeNumbers([state, this.instance.bounds])) return undefined;
+    if (mayLoopForever(step) || hasLargeNumbers([state, this.instance.bounds])) return undefined;
     if (this.comparison.scene.mayFillMemory(step.watchpoints)) return undefined;
     for (let left = transition.parameters.length === 0 ? 1 : TRIES; left > 0; left--) {
       spendWorkSteps(this.#weight);
       const picks = this.#anyPicks(transition);
-      const after = hasLargePicks(transition, picks)
+      const after = hasLargeParameterPicks(transition, picks)
         ? undefined
         : this.comparison.plain.after(state, transition, picks);
       if (after !== undefined) return { picks, after };

@@ -16,7 +16,7 @@ import type { Answer, Property } from "../../../modelling/model/property.ts";
 import type { CodeTransform } from "../../../modelling/schema/domain.ts";
 import { MutablePartType, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
-import { type FunctionReflection, type RealFunction, reflectFunction } from "../code/reflection.ts";
+import { type ConcreteFunction, type FunctionReflection, reflectFunction } from "../code/reflection.ts";
 import type { CodeLocation } from "../values/execution.ts";
 
 /** One side of an operator, one argument of a call, one item of an array, an index, or what a branch tests. */
@@ -41,7 +41,7 @@ const MAX_TABLE_DEPTH = 16;
 
 export class OperandTracingFunctions {
   readonly #watcher: OperandWatcher;
-  readonly #copies = new Map<RealFunction, RealFunction>();
+  readonly #copies = new Map<ConcreteFunction, ConcreteFunction>();
   /** What the copies close over, with the contents of tables. Any other function was made during a call, by a copy. */
   readonly #outer = new Set<unknown>();
 
@@ -87,7 +87,7 @@ export class OperandTracingFunctions {
   }
 
   /** The function itself if it cannot be copied.  The engine is only copied on its way to the model, as in a fault. */
-  #copyOf(code: RealFunction, isCalledByModel = false): RealFunction {
+  #copyOf(code: ConcreteFunction, isCalledByModel = false): ConcreteFunction {
     return getOrCreate(this.#copies, code, () => {
       const real = reflectFunction(code);
       if (real === undefined || findOuterVariableWrite(real.syntax) !== undefined) return code;
@@ -102,7 +102,7 @@ export class OperandTracingFunctions {
     });
   }
 
-  #compiled(real: FunctionReflection, original: RealFunction): RealFunction {
+  #compiled(real: FunctionReflection, original: ConcreteFunction): ConcreteFunction {
     const [outer, isCallerOfModel] = [outerValuesOf(real), isOfModel(real)];
     if (real.syntax.id) outer.set(real.syntax.id.name, original);
     for (const value of outer.values()) this.#noteOuter(value, isCallerOfModel ? MAX_TABLE_DEPTH : 0);
@@ -111,7 +111,7 @@ export class OperandTracingFunctions {
       this.#watcher(hooks[hook]!, value, false);
       return value;
     };
-    const onFunction = (hook: number, code: RealFunction): unknown => {
+    const onFunction = (hook: number, code: ConcreteFunction): unknown => {
       if (typeof code !== "function" || !this.#outer.has(code)) return code;
       if (code !== equal) return this.#copyOf(code, isCallerOfModel);
       return (a: unknown, b: unknown): boolean => {
@@ -122,7 +122,7 @@ export class OperandTracingFunctions {
     const onOwner = (_hook: number, owner: object): object => this.#withCopiedMethods(owner);
     const make = new Function(OPERAND, FUNCTION, OWNER, ...outer.keys(), `"use strict"; return ${source};`);
     const made = make(onOperand, onFunction, onOwner, ...outer.values());
-    return typeof made === "function" ? made : (Object.values(made)[0] as RealFunction);
+    return typeof made === "function" ? made : (Object.values(made)[0] as ConcreteFunction);
   }
 
   #noteOuter(value: unknown, depth: number): void {
@@ -135,13 +135,13 @@ export class OperandTracingFunctions {
   /** Stands in for the owner of a method, until that is called. */
   #withCopiedMethods(owner: object): object {
     const get = (_: object, name: string | symbol): unknown => {
-      const method: RealFunction = Reflect.get(Object(owner), name);
+      const method: ConcreteFunction = Reflect.get(Object(owner), name);
       if (typeof method !== "function") return method;
       const copy = this.#outer.has(method) || this.#outer.has(owner) ? this.#copyOf(method, true) : method;
       const callback = copy === method && CALLING.test(String(name)) ? Number(name === "from") : -1;
       const passed = (given: unknown, side: number): unknown =>
         side === callback && typeof given === "function" && this.#outer.has(given)
-          ? this.#copyOf(given as RealFunction, true)
+          ? this.#copyOf(given as ConcreteFunction, true)
           : given;
       return (...given: unknown[]) => Reflect.apply(copy, owner, given.map(passed));
     };

@@ -14,16 +14,16 @@ import { strictEquals } from "../values/equality.ts";
 import { noteConditionBranches, noteHazard, refuseToProve } from "../values/execution.ts";
 import { MutableCell } from "../values/journal.ts";
 import { isIterableObject, SymbolicArray } from "../values/list.ts";
-import { joinToText } from "../values/printed.ts";
+import { joinSymbolicArray } from "../values/printed.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import { singleItemSegment } from "../values/segment.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   integerTermOf,
   isTruthy,
   javaScriptTypeOf,
   mapUnionCases,
-  mergeValues,
+  mergeValuesByCondition,
   type NonUnionValue,
   OpaqueValue,
   SymbolicObject,
@@ -111,7 +111,7 @@ export function everyInArray(list: SymbolicArray, test: Value): Term {
 export function findInArray(list: SymbolicArray, test: Value, isBackwards = false): Value {
   const search: Search = { needsPosition: looksAtPosition(test), isBackwards, result: (item) => item };
   const { when, value } = searchUntil(list, search, predicateOf(list, test));
-  return mergeValues(when, value, undefined);
+  return mergeValuesByCondition(when, value, undefined);
 }
 
 function findIndex(list: SymbolicArray, test: Visit, isBackwards = false): Value {
@@ -120,7 +120,7 @@ function findIndex(list: SymbolicArray, test: Visit, isBackwards = false): Value
     { needsPosition: true, isBackwards, result: (_, position) => position },
     test,
   );
-  return mergeValues(when, value, literal(-1));
+  return mergeValuesByCondition(when, value, literal(-1));
 }
 
 /** @param given the arguments for an item, if they are not those of an array */
@@ -130,7 +130,7 @@ export function forEachInArray(list: SymbolicArray, code: Value, given?: (item: 
     const answer = given
       ? callSymbolicFunction(code, ...given(item))
       : callbackOf(list, code)(item, position);
-    const isAnswer = activeCaseSatisfies(answer, (one) =>
+    const isAnswer = activeUnionCaseSatisfies(answer, (one) =>
       literal(["boolean", "string"].includes(javaScriptTypeOf(one))),
     );
     if (hasStatements) noteHazard("limit", isAnswer, "forEach does nothing with what its function returns");
@@ -285,7 +285,7 @@ const METHODS = builtInMethods("an array", arrayReceiverOf, {
       );
     },
   ],
-  join: ["text?", joinToText],
+  join: ["text?", joinSymbolicArray],
   keys: ["", (list) => iteratorOver(list, (all) => all.positioned((_, i) => i))],
   lastIndexOf: ["value", (list, sought) => findIndex(list, (item) => strictEquals(item, sought), true)],
   map: [
@@ -320,7 +320,7 @@ const METHODS = builtInMethods("an array", arrayReceiverOf, {
     },
   ],
   toReversed: ["", (list) => list.reversed()],
-  toString: ["", (list: SymbolicArray) => joinToText(list)] as const,
+  toString: ["", (list: SymbolicArray) => joinSymbolicArray(list)] as const,
   toSorted: ["callback?", sortList],
   toSpliced: ["number number? ...value", (list, ...given) => spliced(list, given).result],
   unshift: [

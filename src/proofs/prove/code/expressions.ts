@@ -14,7 +14,7 @@ import type {
 } from "acorn";
 import { literal, ONE, Term } from "../logic/term.ts";
 import { callSymbolicWithThis } from "../values/callable.ts";
-import { noteOperands } from "../values/concrete.ts";
+import { noteOperandsWatchpoint } from "../values/concrete.ts";
 import {
   type CodeLocation,
   noteBooleanValueBranches,
@@ -25,7 +25,7 @@ import {
 import type { MutableCell } from "../values/journal.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { numberValue } from "../values/numbers.ts";
-import { templateText } from "../values/printed.ts";
+import { templateLiteralValue } from "../values/printed.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import { singleItemSegment } from "../values/segment.ts";
 import { requirePrintable } from "../values/texts.ts";
@@ -48,7 +48,7 @@ import { evaluateNewExpression, refuseNewExpression } from "./globals.ts";
 import { symbolicItemsOf } from "./lists.ts";
 import { readMember, writeMember } from "./members.ts";
 import { applyBinaryOperator, applyUnaryOperator } from "./operators.ts";
-import { destructure, evaluateKey } from "./patterns.ts";
+import { destructure, evaluatePropertyKey } from "./patterns.ts";
 import type { LexicalScope } from "./scope.ts";
 import { recordNumericThresholds } from "./thresholds.ts";
 
@@ -74,7 +74,7 @@ export function evaluateExpression(node: Expression, scope: LexicalScope): Value
         refuseToProve("a proof can follow `this` only in a method that the model calls")
       );
     case "TemplateLiteral":
-      return templateText(
+      return templateLiteralValue(
         node.quasis.flatMap(({ value }, i) => [
           ...(value.cooked ? [literal(value.cooked)] : []),
           ...node.expressions.slice(i, i + 1).map((inner) => printable(part(inner))),
@@ -91,17 +91,17 @@ export function evaluateExpression(node: Expression, scope: LexicalScope): Value
       return applyUnaryOperator(node.operator, (node.operator === "!" ? part : operand)(node.argument));
     case "BinaryExpression": {
       const [left, right] = [operand(node.left as Expression), operand(node.right)];
-      noteOperands([left, right].map(withoutObjects));
+      noteOperandsWatchpoint([left, right].map(withoutObjects));
       return operate(node.operator, left, right);
     }
     case "LogicalExpression":
-      return evaluateLogical(node.operator, evaluateTest(node, node.left, scope), {
+      return evaluateLogical(node.operator, evaluateBranchCondition(node, node.left, scope), {
         place: scope.surroundings.placeOf(node.right),
         value: () => part(node.right),
       });
     case "ConditionalExpression":
       return runBothBranches(
-        noteConditionBranches(isTruthy(evaluateTest(node, node.test, scope))),
+        noteConditionBranches(isTruthy(evaluateBranchCondition(node, node.test, scope))),
         () => part(node.consequent),
         () => part(node.alternate),
       );
@@ -131,10 +131,10 @@ export function evaluateExpression(node: Expression, scope: LexicalScope): Value
 }
 
 /** Evaluates what decides on a branch or an item: a test, the left side of `&&`, or an index. */
-export function evaluateTest(owner: Node, test: Expression, scope: LexicalScope): Value {
+export function evaluateBranchCondition(owner: Node, test: Expression, scope: LexicalScope): Value {
   const value = evaluateExpression(test, scope);
   scope.visit(owner);
-  noteOperands([withoutObjects(value)]);
+  noteOperandsWatchpoint([withoutObjects(value)]);
   return value;
 }
 
@@ -208,7 +208,7 @@ function listOf(node: ArrayExpression | CallExpression | NewExpression, scope: L
     return { operand: withoutObjects(value), segments: [singleItemSegment(value)] };
   });
   scope.visit(node);
-  noteOperands(parts.map(({ operand }) => operand));
+  noteOperandsWatchpoint(parts.map(({ operand }) => operand));
   return new SymbolicArray(parts.flatMap(({ segments }) => segments));
 }
 
@@ -225,7 +225,7 @@ function objectOf({ properties }: ObjectExpression, scope: LexicalScope): Value 
           : extended(old, one instanceof SymbolicObject ? one.entries() : []),
       );
     } else if (property.kind === "init") {
-      const name = evaluateKey(property, (key) => evaluateExpression(key, scope));
+      const name = evaluatePropertyKey(property, (key) => evaluateExpression(key, scope));
       if (name === "__proto__") refuseToProve("a proof cannot follow an object with a prototype of its own");
       object = extended(old, [[name, evaluateAsData(property.value, scope)]]);
     } else {
@@ -265,7 +265,7 @@ function keyIn(node: MemberExpression, scope: LexicalScope): Value {
   const key =
     property.type === "Identifier" && !computed
       ? literal(property.name)
-      : evaluateTest(node, property as Expression, scope);
+      : evaluateBranchCondition(node, property as Expression, scope);
   scope.visit(property);
   return key;
 }
@@ -324,7 +324,7 @@ function assign({ operator, left, right }: AssignmentExpression, scope: LexicalS
 }
 
 /** Declares the variables of a pattern in `scope`. */
-export function declarePattern(pattern: Pattern, value: Value, scope: LexicalScope): void {
+export function declarePatternVariables(pattern: Pattern, value: Value, scope: LexicalScope): void {
   scope.visit(pattern);
   destructure(pattern, () => value, {
     evaluate: (inner) => evaluateExpression(inner, scope),

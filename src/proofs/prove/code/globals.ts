@@ -24,7 +24,7 @@ import {
   numberValue,
   roundNumber,
 } from "../values/numbers.ts";
-import { stringifyValue, templateText } from "../values/printed.ts";
+import { stringifyValue, templateLiteralValue } from "../values/printed.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import { concatenateAsString, NON_EMPTY_OPAQUE_TEXT, requirePrintable } from "../values/texts.ts";
 import {
@@ -32,7 +32,7 @@ import {
   isTruthy,
   javaScriptTypeOf,
   mapUnionCases,
-  mergeValues,
+  mergeValuesByCondition,
   narrowToExpectedCases,
   OpaqueValue,
   requireConstantString,
@@ -45,7 +45,7 @@ import { SymbolicSparseArray, symbolicIndexRange } from "./collections/holes.ts"
 import { SymbolicLocalMap } from "./collections/local-map.ts";
 import { SymbolicLocalSet } from "./collections/local-set.ts";
 import { concatLists, mapList, symbolicItemsOf } from "./lists.ts";
-import { applyToConstants, readNamedMember, writeMember } from "./members.ts";
+import { applyToEnumeratedValues, readNamedMember, writeMember } from "./members.ts";
 import { applyUnaryOperator } from "./operators.ts";
 
 /** A global object, of which a proof knows some functions. */
@@ -143,11 +143,16 @@ const MATH = builtInFunctions("Math", {
   round: ["number ...ignored", roundNumber],
   sign: [
     "number ...ignored",
-    (value) => mergeValues(isAtMost(value, ZERO), mergeValues(isAtMost(ZERO, value), ZERO, literal(-1)), ONE),
+    (value) =>
+      mergeValuesByCondition(
+        isAtMost(value, ZERO),
+        mergeValuesByCondition(isAtMost(ZERO, value), ZERO, literal(-1)),
+        ONE,
+      ),
   ],
   trunc: [
     "number ...ignored",
-    (value) => mergeValues(isAtMost(ZERO, value), floorNumber(value), ceiling(value)),
+    (value) => mergeValuesByCondition(isAtMost(ZERO, value), floorNumber(value), ceiling(value)),
   ],
 });
 
@@ -238,13 +243,13 @@ const CONSOLE = builtInFunctions(
 
 const CONVERSIONS = builtInFunctions("globalThis", {
   Boolean: ["value ...ignored", isTruthy],
-  String: ["value ...ignored", (value) => templateText([value])],
+  String: ["value ...ignored", (value) => templateLiteralValue([value])],
   Number: [
     "value ...ignored",
     (value) =>
       mapUnionCases(value, (one) =>
         valueKindOf(one) === "Name"
-          ? applyToConstants("Number", [one], Number)
+          ? applyToEnumeratedValues("Number", [one], Number)
           : applyUnaryOperator("+", one),
       ),
   ],

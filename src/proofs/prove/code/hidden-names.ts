@@ -33,12 +33,12 @@ interface ScriptNames {
 const namesByScript = new Map<string, ScriptNames>();
 
 /** @param code any function of the script */
-export const namesOfScript = (code: object, scriptId: string): ScriptNames =>
+export const resolvedScriptNames = (code: object, scriptId: string): ScriptNames =>
   getOrCreate(namesByScript, scriptId, () => findNames(withRemoteObject(code, () => scriptOf(scriptId))));
 
 /** Whether a function expression of that name may stand around a function. */
 export function mayBeWithinFunctionNamed(name: string, code: object, scriptId: string): boolean {
-  const namesakes = namesOfScript(code, scriptId).expressions.filter((one) => one.name === name);
+  const namesakes = resolvedScriptNames(code, scriptId).expressions.filter((one) => one.name === name);
   const own = Function.prototype.toString.call(code);
   return namesakes.some(({ text }) => text !== own && text.includes(own));
 }

@@ -11,7 +11,7 @@ import {
   GuardedUnion,
   integerTermOf,
   mapUnionCases,
-  mergeValues,
+  mergeValuesByCondition,
   narrowToExpectedCases,
   type SymbolicObject,
   type Value,
@@ -60,5 +60,5 @@ export function sliceList(list: SymbolicArray, from?: Value, to?: Value): Symbol
 
 /** A copy with `value` at `position`, which must be in the array. */
 export function listWithItemAt(list: SymbolicArray, position: Term, value: Value): SymbolicArray {
-  return list.positioned((item, own) => mergeValues(equals(own, position), value, item));
+  return list.positioned((item, own) => mergeValuesByCondition(equals(own, position), value, item));
 }

@@ -14,7 +14,7 @@ import {
 import { atMost, ite, maxTerm } from "../logic/formulas.ts";
 import { linearForm, minus, plus, plusConstant, times } from "../logic/sums.ts";
 import { type Term, ZERO } from "../logic/term.ts";
-import { captureExecutionNotes } from "../values/execution.ts";
+import { captureHazardsAndWatchpoints } from "../values/execution.ts";
 import { runWithoutSideEffects } from "../values/journal.ts";
 import { isNullish, unionCasesOf, type Value, valueKindOf } from "../values/value.ts";
 import { evaluateExpression } from "./expressions.ts";
@@ -84,7 +84,7 @@ const numberIn = (value: Value): Term | undefined =>
 /** How far a comparison is from failing. */
 function gapIn(test: Expression, scope: LexicalScope): Term | undefined {
   const peek = (node: AnyNode): Value =>
-    captureExecutionNotes(() =>
+    captureHazardsAndWatchpoints(() =>
       runWithoutSideEffects(
         () => evaluateExpression(node as Expression, scope),
         "a proof needs a test of this loop that changes nothing",

@@ -51,7 +51,7 @@ export function writeMember(object: Value, key: Value, value: Value): void {
 }
 
 /** Runs `code` on the real values of some terms, each of which must have few.  @throws Unprovable naming `what` */
-export function applyToConstants(
+export function applyToEnumeratedValues(
   what: string,
   values: readonly Value[],
   code: (...constants: unknown[]) => unknown,
@@ -62,7 +62,7 @@ export function applyToConstants(
     const result =
       one instanceof Term
         ? caseSplitOnTerm(one, (constant) => {
-            const own = (): Value => applyToConstants(what, values.with(open, constant), code);
+            const own = (): Value => applyToEnumeratedValues(what, values.with(open, constant), code);
             return SymbolicArray.of([runUnderCondition(equals(one, constant), own, UNREACHABLE_VALUE)]);
           })
         : undefined;
@@ -99,7 +99,7 @@ function realMethods(noun: string, sample: unknown, names: string): BuiltInTable
   const entries = names.split(/\s+/).map((name) => {
     const method: (...given: unknown[]) => unknown = Object(sample)[name];
     const run = (self: Term, given: SymbolicArray): Value =>
-      applyToConstants(`${name} of ${noun}`, [self, ...given.fixedItems()], (own, ...rest) =>
+      applyToEnumeratedValues(`${name} of ${noun}`, [self, ...given.fixedItems()], (own, ...rest) =>
         method.apply(own, rest),
       );
     return [name, ["...constant", run]] as const;
@@ -121,7 +121,7 @@ const OF_PRIMITIVES: { readonly [sort: string]: BuiltInTable } = {
 function readPrimitive(term: Term, key: Term): Value {
   const sample = Object({ Bool: true, Int: 0 }[term.sort] ?? "");
   if (key.sort === "Int" || (term.sort === "Name" && /^(length|\d+)$/.test(String(key.literal))))
-    return applyToConstants(
+    return applyToEnumeratedValues(
       `${key.literal ?? "an index"} of ${describeValueKind(term)}`,
       [term, key],
       (own, name) => Object(own)[name as string],

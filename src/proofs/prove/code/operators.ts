@@ -17,7 +17,7 @@ import {
 import { SymbolicRecord } from "../values/record.ts";
 import { concatenateAsString } from "../values/texts.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   describeValueKind,
   integerTermOf,
   isNullish,
@@ -93,8 +93,8 @@ export function applyBinaryOperator(operator: string, a: Value, b: Value): Value
 }
 
 function looselyEqual(a: Value, b: Value): Term {
-  const isMixed = activeCaseSatisfies(a, (one) =>
-    activeCaseSatisfies(b, (other) => literal(javaScriptTypeOf(one) !== javaScriptTypeOf(other))),
+  const isMixed = activeUnionCaseSatisfies(a, (one) =>
+    activeUnionCaseSatisfies(b, (other) => literal(javaScriptTypeOf(one) !== javaScriptTypeOf(other))),
   );
   noteHazard(
     "limit",

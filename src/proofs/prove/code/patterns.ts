@@ -16,7 +16,7 @@ import type { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import { concatenateAsString } from "../values/texts.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   isNullish,
   mapUnionCases,
   narrowToExpectedCases,
@@ -34,7 +34,7 @@ export interface DestructuringContext {
   target(node: Identifier | MemberExpression): (value: Value) => void;
 }
 
-export function evaluateKey(
+export function evaluatePropertyKey(
   { key, computed }: Property | AssignmentProperty,
   evaluate: DestructuringContext["evaluate"],
 ): string {
@@ -66,7 +66,7 @@ export function destructure(pattern: Pattern, read: () => Value, to: Destructuri
 
 function orDefault(value: Value, otherwise: Expression, to: DestructuringContext): Value {
   noteConditionBranches(
-    activeCaseSatisfies(value, (one) => literal(one === undefined)),
+    activeUnionCaseSatisfies(value, (one) => literal(one === undefined)),
     "the need for a default",
   );
   return mapUnionCases(value, (one) => (one === undefined ? to.evaluate(otherwise) : one));
@@ -97,7 +97,7 @@ function destructureObject({ properties }: ObjectPattern, value: Value, to: Dest
   for (const property of properties) {
     if (property.type === "RestElement") destructure(property, rest, to);
     else {
-      const name = evaluateKey(property, to.evaluate);
+      const name = evaluatePropertyKey(property, to.evaluate);
       taken.push(name);
       destructure(property.value, () => readNamedMember(value, name), to);
     }

@@ -6,10 +6,10 @@ import { findOuterVariableWrite } from "../../../base/javascript/outer-writes.ts
 import { allSyntaxNodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { type AnySchemaType, MutablePartType, Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { literal, type Term, TRUE } from "../logic/term.ts";
-import { callSymbolicWithThis, type FunctionSource, SymbolicFunction } from "../values/callable.ts";
+import { callSymbolicWithThis, type ModelFunctionDescription, SymbolicFunction } from "../values/callable.ts";
 import {
   NON_STATE_MUTATION_MESSAGE,
-  noteBranch,
+  noteBranchWatchpoint,
   refuseToProve,
   symbolicExecution,
   Unprovable,
@@ -21,12 +21,12 @@ import { SymbolicRecord } from "../values/record.ts";
 import { OpaqueValue, type Value } from "../values/value.ts";
 import { SymbolicLocalMap } from "./collections/local-map.ts";
 import { SymbolicLocalSet } from "./collections/local-set.ts";
-import { declarePattern, evaluateExpression } from "./expressions.ts";
+import { declarePatternVariables, evaluateExpression } from "./expressions.ts";
 import { symbolicGlobalNamed } from "./globals.ts";
 import { sliceList } from "./lists.ts";
-import { type RealFunction, reflectFunction } from "./reflection.ts";
+import { type ConcreteFunction, reflectFunction } from "./reflection.ts";
 import { type EnclosingFunction, LexicalScope } from "./scope.ts";
-import { runBody } from "./statements.ts";
+import { executeFunctionBody } from "./statements.ts";
 
 export class SymbolicValueLifter {
   readonly #values = new Map<unknown, Value>();
@@ -71,7 +71,7 @@ export class SymbolicValueLifter {
    * The getter of a module's export, without the `try` that test runners put around it. That catches the error of a variable that is not
    * yet set, and all are set by now.
    */
-  exportOf(getter: RealFunction): Value {
+  exportOf(getter: ConcreteFunction): Value {
     return new Closure(() => {
       const { syntax, ...rest } = this.#readFunction(getter);
       const [first, ...others] = syntax.body.type === "BlockStatement" ? syntax.body.body : [];
@@ -85,7 +85,7 @@ export class SymbolicValueLifter {
     if (Symbol.isConcatSpreadable in real)
       refuseToProve("a proof cannot follow an object with Symbol.isConcatSpreadable");
     if (types.isBoxedPrimitive(real)) return new OpaqueValue("a boxed value");
-    if (typeof real === "function") return new Closure(() => this.#readFunction(real as RealFunction));
+    if (typeof real === "function") return new Closure(() => this.#readFunction(real as ConcreteFunction));
     const fields = Object.getOwnPropertyDescriptors(real);
     const names = Reflect.ownKeys(fields).filter((name) => !(Array.isArray(real) && name === "length"));
     const isData = names.every(
@@ -115,7 +115,7 @@ export class SymbolicValueLifter {
   }
 
   /** Reads the syntax and the closure of a real function.  @throws Unprovable if the interpreter cannot follow it */
-  #readFunction(real: RealFunction): Definition {
+  #readFunction(real: ConcreteFunction): Definition {
     const reflection =
       reflectFunction(real) ??
       refuseToProve(
@@ -200,10 +200,10 @@ function isPlainExport({ block, handler, finalizer }: TryStatement): boolean {
 }
 
 /** Whether a getter is built in, such as the `length` of a typed array. A bound function has no source either, but another name. */
-const isBuiltIn = (getter: RealFunction, name: string): boolean =>
+const isBuiltIn = (getter: ConcreteFunction, name: string): boolean =>
   !types.isProxy(getter) && getter.name === `get ${name}` && reflectFunction(getter) === undefined;
 
-function getterOf(real: object | null, name: string): RealFunction | undefined {
+function getterOf(real: object | null, name: string): ConcreteFunction | undefined {
   if (real === null) return undefined;
   const own = Object.getOwnPropertyDescriptor(real, name);
   return own === undefined ? getterOf(Object.getPrototypeOf(real), name) : own.get;
@@ -239,7 +239,7 @@ class Closure extends SymbolicFunction {
     return params.at(-1)?.type === "RestElement" ? Infinity : params.length;
   }
 
-  override get source(): FunctionSource {
+  override get source(): ModelFunctionDescription {
     const { syntax, scope } = this.#defined;
     const optional = syntax.params.findIndex(
       ({ type }) => type === "AssignmentPattern" || type === "RestElement",
@@ -263,7 +263,12 @@ class Closure extends SymbolicFunction {
       symbolicExecution.entered.push(scope.surroundings.placeOf(syntax));
     // A conditional call counts as a branch of its own. If shared code makes the call, another caller may have covered that code's branch.
     if (symbolicExecution.path !== TRUE)
-      noteBranch("this function is called", () => TRUE, scope.surroundings.placeOf(syntax), "value");
+      noteBranchWatchpoint(
+        "this function is called",
+        () => TRUE,
+        scope.surroundings.placeOf(syntax),
+        "value",
+      );
     if (syntax.type === "FunctionExpression" && syntax.id && !isAmbiguous)
       scope.declare(syntax.id.name, this, new MutableCell(this, ALLOCATED_BEFORE_PROOF));
     for (const parameter of syntax.params) scope.reserve(parameter);
@@ -271,13 +276,13 @@ class Closure extends SymbolicFunction {
     this.#depth++;
     try {
       for (const [i, parameter] of syntax.params.entries())
-        declarePattern(
+        declarePatternVariables(
           parameter,
           parameter.type === "RestElement" ? sliceList(given, literal(i)) : given.at(literal(i)),
           scope,
         );
       return syntax.body.type === "BlockStatement"
-        ? runBody(syntax.body, new LexicalScope(scope))
+        ? executeFunctionBody(syntax.body, new LexicalScope(scope))
         : evaluateExpression(syntax.body, scope);
     } catch (error) {
       if (!(error instanceof Unprovable) || error.hasPlace || place.locate() === undefined) throw error;

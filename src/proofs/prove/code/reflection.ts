@@ -10,13 +10,13 @@ import { allSyntaxNodesIn } from "../../../base/javascript/syntax-tree.ts";
 import { displayPath, isEngineFile } from "../../../modelling/model/stack.ts";
 import {
   inspectV8Function,
-  scriptAt,
+  scriptContainingFunction,
   type V8FunctionInternals,
 } from "../../../search/explore/calls/own-inspector.ts";
 import type { CodeLocation } from "../values/execution.ts";
-import { mayBeWithinFunctionNamed, namesOfScript } from "./hidden-names.ts";
+import { mayBeWithinFunctionNamed, resolvedScriptNames } from "./hidden-names.ts";
 
-export type RealFunction = (...given: never[]) => unknown;
+export type ConcreteFunction = (...given: never[]) => unknown;
 
 export interface FunctionReflection extends Pick<V8FunctionInternals, "scopes" | "isInWith"> {
   readonly syntax: FunctionNode;
@@ -32,14 +32,14 @@ export interface FunctionReflection extends Pick<V8FunctionInternals, "scopes" |
 }
 
 /** The inspector copies all of the engine's variables for each of its functions. Those that they read stay as they are. */
-const engineFacts = new WeakMap<RealFunction, V8FunctionInternals>();
+const engineFacts = new WeakMap<ConcreteFunction, V8FunctionInternals>();
 
 /** Each size of a model has new functions with the same texts. */
 const parsedTexts = new Map<string, ParsedFunction | null>();
 const MAX_PARSED_TEXTS = 2000;
 
 /** `undefined` for a class, and for a function without source. */
-export function reflectFunction(code: RealFunction): FunctionReflection | undefined {
+export function reflectFunction(code: ConcreteFunction): FunctionReflection | undefined {
   // The code that the audit has inserted is replaced by blanks, so that columns stay the same.
   const text = originalFunctionText(code, (length) => " ".repeat(length));
   if (parsedTexts.size > MAX_PARSED_TEXTS) parsedTexts.clear();
@@ -52,7 +52,7 @@ export function reflectFunction(code: RealFunction): FunctionReflection | undefi
   const { syntax, source, offset } = parsed;
   const facts = engineFacts.get(code) ?? inspectV8Function(code);
   const { start, scopes, isInWith } = facts;
-  const isOfModel = !isEngineFile(scriptAt(start)?.file ?? "");
+  const isOfModel = !isEngineFile(scriptContainingFunction(start)?.file ?? "");
   if (!isOfModel) engineFacts.set(code, facts);
   const origin = syntax.type === "ArrowFunctionExpression" ? 0 : text.indexOf("(", syntax.start - offset);
   const name = `${start?.scriptId}:${start?.lineNumber}:${start?.columnNumber}:${hashText(text)}`;
@@ -72,7 +72,7 @@ export function reflectFunction(code: RealFunction): FunctionReflection | undefi
   const isHidden = (own: string): boolean =>
     start !== undefined && isOfModel && mayBeWithinFunctionNamed(own, code, start.scriptId);
   const mayBeUnset = (own: string): boolean =>
-    start !== undefined && isOfModel && namesOfScript(code, start.scriptId).isSkippable(own);
+    start !== undefined && isOfModel && resolvedScriptNames(code, start.scriptId).isSkippable(own);
   return {
     syntax,
     source,
@@ -81,8 +81,8 @@ export function reflectFunction(code: RealFunction): FunctionReflection | undefi
     isHidden,
     isOfEval: () =>
       start !== undefined &&
-      scriptAt(start) === undefined &&
-      !namesOfScript(code, start.scriptId).isOfConstructor,
+      scriptContainingFunction(start) === undefined &&
+      !resolvedScriptNames(code, start.scriptId).isOfConstructor,
     mayBeUnset,
     placeOf: (node) => getOrCreate(places, node, () => placeOf(node)),
   };
@@ -99,7 +99,7 @@ function extentOf(node: Node, root: FunctionNode): [start: number, end: number] 
 
 /** The place in the original file that comes after `text`, which begins at `start`. */
 function locate(start: V8FunctionInternals["start"], text: string): string | undefined {
-  const script = scriptAt(start);
+  const script = scriptContainingFunction(start);
   if (script === undefined || start === undefined || isEngineFile(script.file)) return undefined;
   const [line, column] = positionAfter(start, text);
   const at = script.sourceOf(line, column) ?? { file: script.file, line, column };

@@ -21,7 +21,7 @@ import { iterateModelLoop } from "../loops/iterate.ts";
 import type { EarlyExit } from "../loops/pass.ts";
 import { strictEquals } from "../values/equality.ts";
 import {
-  noteBranch,
+  noteBranchWatchpoint,
   noteConditionBranches,
   noteHazard,
   noteLoopCounts,
@@ -34,7 +34,12 @@ import { SymbolicRecord } from "../values/record.ts";
 import { integerSpanSegments } from "../values/segment.ts";
 import { firstMatchingValue, isTruthy, type Value } from "../values/value.ts";
 import { countingLoopOf } from "./counting.ts";
-import { declarePattern, evaluateExpression, evaluateTest, syntaxTypeInWords } from "./expressions.ts";
+import {
+  declarePatternVariables,
+  evaluateBranchCondition,
+  evaluateExpression,
+  syntaxTypeInWords,
+} from "./expressions.ts";
 import { symbolicItemsOf } from "./lists.ts";
 import { isNonNegative, type LoopMeasure, type LoopStatement, loopMeasureOf } from "./measure.ts";
 import { LexicalScope } from "./scope.ts";
@@ -75,7 +80,7 @@ function requireDistinctFunctions(owner: AnyNode, statements: readonly Statement
 }
 
 /** Runs the body of a function.  @returns its result */
-export function runBody(body: BlockStatement, scope: LexicalScope): Value {
+export function executeFunctionBody(body: BlockStatement, scope: LexicalScope): Value {
   const { path } = symbolicExecution;
   const jumps = noJumps();
   for (const pattern of getOrCreate(hoisted, body, () => requireDistinctFunctions(body, body.body)))
@@ -136,7 +141,7 @@ function run(node: Statement, scope: LexicalScope, jumps: Jumps): void {
     case "VariableDeclaration":
       requireLexical(node);
       for (const { id, init } of node.declarations)
-        declarePattern(id, init ? evaluateExpression(init, scope) : undefined, scope);
+        declarePatternVariables(id, init ? evaluateExpression(init, scope) : undefined, scope);
       break;
     case "BlockStatement":
       runAll(node.body, new LexicalScope(scope), jumps);
@@ -181,7 +186,7 @@ function run(node: Statement, scope: LexicalScope, jumps: Jumps): void {
 
 function runIf(node: IfStatement, scope: LexicalScope, jumps: Jumps): void {
   const { path } = symbolicExecution;
-  const test = noteConditionBranches(isTruthy(evaluateTest(node, node.test, scope)));
+  const test = noteConditionBranches(isTruthy(evaluateBranchCondition(node, node.test, scope)));
   const sides = [[test, node.consequent] as const, [not(test), node.alternate] as const].map(
     ([condition, side]) => {
       const start = and(path, condition);
@@ -196,7 +201,7 @@ function runIf(node: IfStatement, scope: LexicalScope, jumps: Jumps): void {
 function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): void {
   const { discriminant, cases } = node;
   const { path } = symbolicExecution;
-  const value = evaluateTest(node, discriminant, scope);
+  const value = evaluateBranchCondition(node, discriminant, scope);
   const breaks = [] as Term[];
   // What one case declares, another cannot rely on.
   const statements = cases.flatMap(({ consequent }) => consequent);
@@ -210,10 +215,10 @@ function runSwitch(node: SwitchStatement, scope: LexicalScope, jumps: Jumps): vo
       runUnderCondition(isUnmatched, () => strictEquals(value, evaluateExpression(test, scope)), FALSE),
     );
     isUnmatched = and(isUnmatched, not(matches));
-    noteBranch("this case applies", () => matches, scope.surroundings.placeOf(test));
+    noteBranchWatchpoint("this case applies", () => matches, scope.surroundings.placeOf(test));
     return matches;
   });
-  noteBranch("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
+  noteBranchWatchpoint("no case applies", () => isUnmatched, scope.surroundings.placeOf(discriminant));
   symbolicExecution.path = FALSE;
   for (const [i, { consequent }] of cases.entries()) {
     rejoin(path, [symbolicExecution.path, entries[i] ?? isUnmatched]);
@@ -263,7 +268,7 @@ function runForOf(node: ForOfStatement, scope: LexicalScope, jumps: Jumps): void
   scope.visit(node);
   runOverItems(items, jumps, (item, inner) => {
     const own = withNames();
-    declarePattern(left.declarations[0]!.id, item, own);
+    declarePatternVariables(left.declarations[0]!.id, item, own);
     run(body, own, inner);
   });
 }

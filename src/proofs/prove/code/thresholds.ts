@@ -7,7 +7,7 @@ import { and, atMost, not } from "../logic/formulas.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
 import { tryWithSafeIntegers } from "../logic/sums.ts";
 import { FALSE, ONE, Term } from "../logic/term.ts";
-import { noteBranch, symbolicExecution } from "../values/execution.ts";
+import { noteBranchWatchpoint, symbolicExecution } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { type ArraySegment, binderVariablesOf, existsSatisfyingValues } from "../values/segment.ts";
 import { unionCasesOf, type Value } from "../values/value.ts";
@@ -33,7 +33,7 @@ export function recordNumericThresholds(value: Value): Value {
     const isOfBounds = term.free.length === 0 && !dependsOnState([term]);
     const name = `threshold ${isOfBounds ? term.hash : i} near ${term.magnitude}`;
     const note = (outcome: string, side: () => Term): void =>
-      noteBranch(
+      noteBranchWatchpoint(
         `${name} ${outcome}`,
         () => tryWithSafeIntegers(side) ?? FALSE,
         symbolicExecution.place,

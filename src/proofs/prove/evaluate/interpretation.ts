@@ -13,7 +13,7 @@ import { type TermNode, termNodeOf, withBindings } from "./node.ts";
 import { rangeSize, rangeValueAt } from "./ranges.ts";
 
 /** The values of a symbol that has no meaning of its own. */
-export interface FunctionTable {
+export interface UninterpretedFunctionTable {
   at(given: readonly ConcreteDatum[]): ConcreteDatum;
   /** For a set or a bag: the arguments at which it is neither false nor 0. */
   readonly support?: readonly ConcreteDatum[][] | undefined;
@@ -33,7 +33,7 @@ class Epoch {
 export class Interpretation implements TermEvaluator, TermNodeEvaluator {
   /** The values of each sort that defined symbols have had. */
   readonly seen = new Map<Sort, ConcreteDatum[]>();
-  readonly #tables = new Map<FunctionSymbol, FunctionTable>();
+  readonly #tables = new Map<FunctionSymbol, UninterpretedFunctionTable>();
   readonly #chosen = new Map<FunctionSymbol, ConcreteDatum>();
   /** Many steps are tried from one state, so what depends on no choice is kept apart. */
   #ofState = new Epoch();
@@ -43,7 +43,7 @@ export class Interpretation implements TermEvaluator, TermNodeEvaluator {
   /** How many nested terms are being computed. */
   #depth = 0;
 
-  assign(symbol: FunctionSymbol, table: FunctionTable): void {
+  assign(symbol: FunctionSymbol, table: UninterpretedFunctionTable): void {
     this.#tables.set(symbol, table);
     this.#ofState = new Epoch();
     this.#ofChoice = new Epoch();

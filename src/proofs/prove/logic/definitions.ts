@@ -4,7 +4,7 @@ import { rawForall } from "./quantifiers.ts";
 import { FunctionSymbol, freeVariablesIn, type Sort, type SymbolMeaning, type Term } from "./term.ts";
 
 /** What a definition depends on. Definitions with equal subjects share their symbols. */
-export interface DefinitionKey {
+export interface SymbolDefinitionKey {
   readonly name: string;
   readonly terms: readonly Term[];
   /** The variables of `terms` that the definition binds. Its symbols take all others as their first arguments. */
@@ -33,7 +33,7 @@ const keys = new WeakMap<FunctionSymbol, Term>();
  * all `parameters`, and returns those that callers need.
  */
 export function defineSymbols(
-  { name, terms, own }: DefinitionKey,
+  { name, terms, own }: SymbolDefinitionKey,
   introduce: (declare: DeclareSymbol, parameters: readonly Term[]) => readonly DefinedSymbol[],
 ): DefinedSymbol[] {
   const parameters = freeVariablesIn(terms).filter((one) => !own.includes(one));

@@ -2,7 +2,7 @@
 
 import { defaultDatumOfSort } from "./data.ts";
 import { and, conjunctsOf, implies, not, or } from "./formulas.ts";
-import { instantiateForall, substitution } from "./quantifiers.ts";
+import { instantiateForall, makeSubstitution } from "./quantifiers.ts";
 import { freshConstant, type Term, type TermEvaluator } from "./term.ts";
 
 /** The body of a `forall`, with new constants that stand for a counterexample if it has one. */
@@ -36,7 +36,7 @@ export function splitGoal(goal: Term): Term[] {
 
 /** A formula with new constants for its free variables. */
 export const freeVariablesToConstants = (formula: Term): Term =>
-  substitution(
+  makeSubstitution(
     formula.free,
     formula.free.map(({ sort }) => freshConstant("some", sort)),
   )(formula);

@@ -1,7 +1,7 @@
 /** A loop over a family of items, as terms. Running it gives their meaning to the symbols that summarize it. */
 
 import { type ConcreteDatum, compareNumberTuples } from "./data.ts";
-import type { DefinitionKey } from "./definitions.ts";
+import type { SymbolDefinitionKey } from "./definitions.ts";
 import {
   FALSE,
   FunctionSymbol,
@@ -96,7 +96,7 @@ export class SymbolicLoop {
   }
 
   /** For a definition that depends on how the loop runs. */
-  subject(name: string): DefinitionKey {
+  subject(name: string): SymbolDefinitionKey {
     return { name, terms: this.#terms, own: this.variables };
   }
 

@@ -7,7 +7,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and } from "./formulas.ts";
 import { forall } from "./quantifiers.ts";
-import { setAnchorAssertion, setDefinitions } from "./sizes.ts";
+import { anchorAssertionForSet, setComprehensionsBySymbol } from "./sizes.ts";
 import { FunctionSymbol, subterms, type Term } from "./term.ts";
 
 const MARK = new FunctionSymbol("mark", ["Int"], "Bool");
@@ -26,7 +26,7 @@ function columnsOf(variable: Term, term: Term): FunctionSymbol[] {
   return subterms([term]).flatMap(({ details: { symbol }, operands }) => {
     const at = operands.indexOf(variable);
     if (symbol === undefined || at < 0) return [];
-    const set = setDefinitions.get(symbol);
+    const set = setComprehensionsBySymbol.get(symbol);
     if (set !== undefined) return columnsOf(set.parameters[at]!, set.condition);
     if (symbol.meaning !== undefined) return [];
     return getOrCreate(columns, symbol, () =>
@@ -36,16 +36,16 @@ function columnsOf(variable: Term, term: Term): FunctionSymbol[] {
 }
 
 /** Assertions that make an anchor of each set that is defined with arguments, and offer those arguments. */
-export const setTriggerAssertions = (symbols: readonly FunctionSymbol[]): Term[] =>
+export const triggerAssertionsForSets = (symbols: readonly FunctionSymbol[]): Term[] =>
   symbols.flatMap((symbol) => {
-    const definition = setDefinitions.get(symbol);
+    const definition = setComprehensionsBySymbol.get(symbol);
     if (definition === undefined || definition.parameters.length === 0) return [];
     const { parameters, condition } = definition;
     const marks = parameters
       .filter(({ sort }) => sort === "Int")
       .flatMap((one) => [MARK, ...columnsOf(one, condition)].map((mark) => mark.of(one)));
     const set = symbol.of(...parameters);
-    return [forall(parameters, and(setAnchorAssertion(set), ...marks), [[set]])];
+    return [forall(parameters, and(anchorAssertionForSet(set), ...marks), [[set]])];
   });
 
 /** What a variable without a trigger gets: the constants of the query, or the arguments of its sets. */

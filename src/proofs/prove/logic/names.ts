@@ -11,7 +11,7 @@ const readers = new WeakMap<FunctionSymbol, (name: string) => number>();
  * Declares the inverses of a template, unless a digit or another number may follow a number.
  * @param texts those before, between and after its numbers
  */
-export function declareTemplateInverses(
+export function declareStringTemplateInverses(
   template: FunctionSymbol,
   texts: readonly string[],
 ): readonly FunctionSymbol[] {
@@ -37,11 +37,11 @@ export function declareTemplateInverses(
 }
 
 /** What follows for the numbers in `made`, if it is a template that equals `name`. */
-export const templateInverseFacts = (made: Term, name: Term): Term[] =>
+export const stringTemplateInverseFacts = (made: Term, name: Term): Term[] =>
   (inverses.get(made.details.symbol!) ?? []).map((inverse, i) => equals(made.operands[i]!, inverse.of(name)));
 
 /** Assertions that give the inverses in some terms their values at the constant names in them. */
-export function templateInverseAssertions(roots: readonly Term[]): Term[] {
+export function stringTemplateInverseAssertions(roots: readonly Term[]): Term[] {
   const all = subterms(roots);
   const used = new Set(
     all.flatMap(({ details: { symbol } }) => (symbol && readers.has(symbol) ? [symbol] : [])),

@@ -2,14 +2,14 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, atMost, conjunctsOf, equals, ite, not } from "./formulas.ts";
-import { templateInverseFacts } from "./names.ts";
+import { stringTemplateInverseFacts } from "./names.ts";
 import { linearForm, minus, modulo, quotient, times, weightedSum } from "./sums.ts";
 import { FALSE, freshVariable, internTerm, type Sort, subterms, type Term, TRUE } from "./term.ts";
 
 export type Substitution = (term: Term) => Term;
 
 /** A function that replaces each of `variables` with the term at the same position, and simplifies. */
-export function substitution(variables: readonly Term[], terms: readonly Term[]): Substitution {
+export function makeSubstitution(variables: readonly Term[], terms: readonly Term[]): Substitution {
   const results = new Map(variables.map((one, i) => [one, terms[i]!]));
   const replace = (term: Term): Term => {
     if (!term.mentions(variables)) return term;
@@ -21,7 +21,7 @@ export function substitution(variables: readonly Term[], terms: readonly Term[])
     const { bound, triggers } = term.details;
     if (bound === undefined) return rebuildWithOperands(term, term.operands.map(replace));
     const fresh = bound.map(({ sort }) => freshVariable(sort));
-    const inner = substitution([...variables, ...bound], [...terms, ...fresh]);
+    const inner = makeSubstitution([...variables, ...bound], [...terms, ...fresh]);
     const [body, ...rest] = term.operands.map(inner);
     return forall(
       fresh,
@@ -88,7 +88,7 @@ export function forall(
   const parts = conjunctsOf(condition);
   for (const one of variables) {
     const least = leastIn(parts, one);
-    if (least !== undefined) return forall(variables, not(substitution([one], [least])(condition)));
+    if (least !== undefined) return forall(variables, not(makeSubstitution([one], [least])(condition)));
   }
   const inner = parts.filter((part) => part.mentions(variables));
   if (inner.length < parts.length) {
@@ -115,7 +115,7 @@ export function eliminateVariables(variables: readonly Term[], condition: Term):
     for (const one of part.free) {
       const value = variables.includes(one) ? valueIn(part, one) : undefined;
       if (value === undefined) continue;
-      const first = substitution([one], [value]);
+      const first = makeSubstitution([one], [value]);
       const others = variables.filter((other) => other !== one);
       const rest = eliminateVariables(others, first(condition));
       return { ...rest, replace: (term) => rest.replace(first(term)) };
@@ -129,7 +129,10 @@ function valueIn(equation: Term, unknown: Term): Term | undefined {
   if (equation.operator === "not" && equation.operands[0] === unknown) return FALSE;
   if (equation.operator !== "=") return undefined;
   const [left, right] = equation.operands as [Term, Term];
-  for (const implied of [...templateInverseFacts(left, right), ...templateInverseFacts(right, left)]) {
+  for (const implied of [
+    ...stringTemplateInverseFacts(left, right),
+    ...stringTemplateInverseFacts(right, left),
+  ]) {
     const number = valueIn(implied, unknown);
     if (number !== undefined) return number;
   }
@@ -169,7 +172,7 @@ function withBareArgument(body: Term, one: Term): Term {
     if (factor !== 1 && factor !== -1) continue;
     const offset = minus(operand, times(one, factor));
     if (offset.free.every((other) => other !== one && body.free.includes(other)))
-      return substitution([one], [times(minus(one, offset), factor)])(body);
+      return makeSubstitution([one], [times(minus(one, offset), factor)])(body);
   }
   return body;
 }
@@ -188,7 +191,7 @@ export function rawForall(
     // This quantifier may have grown while an outer one gave its variables these names.
     const taken = bound.filter((one) => !variables.includes(one));
     if (operands.some((one) => one.mentions(taken))) continue;
-    const renamed = operands.map(substitution(variables, bound));
+    const renamed = operands.map(makeSubstitution(variables, bound));
     if (heightOf(renamed) > height) continue;
     return internTerm("forall", "Bool", renamed, {
       bound,
@@ -206,5 +209,5 @@ export function instantiateForall(
   replacement: (sort: Sort, position: number) => Term,
 ): { readonly terms: readonly Term[]; readonly body: Term } {
   const terms = details.bound!.map(({ sort }, i) => replacement(sort, i));
-  return { terms, body: substitution(details.bound!, terms)(operands[0]!) };
+  return { terms, body: makeSubstitution(details.bound!, terms)(operands[0]!) };
 }

@@ -38,7 +38,7 @@ export function spanLength({ low, high }: IntegerSpan): Term {
 }
 
 /** The levels of facts: for quorums, for exact counts, for what three sets share, and for all pairs of sets. */
-export const SET_FACT_LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
+export const CARDINALITY_FACT_LEVELS = { quorums: 0, counts: 1, overlaps: 2, pairs: 3 } as const;
 
 const elementsIn = (set: ConcreteDatum): readonly Literal[] => (set as FiniteSet).elements;
 
@@ -50,8 +50,8 @@ const SIZE = new FunctionSymbol("size", ["Set"], "Int", (_, set) => elementsIn(s
 const ANCHOR = new FunctionSymbol("anchor", ["Set"], "Bool", () => true);
 
 export const isSetMember = (element: Term, set: Term): Term => MEMBER.of(element, set);
-export const setSize = (set: Term): Term => SIZE.of(set);
-export const setAnchorAssertion = (set: Term): Term => ANCHOR.of(set);
+export const setCardinality = (set: Term): Term => SIZE.of(set);
+export const anchorAssertionForSet = (set: Term): Term => ANCHOR.of(set);
 
 const a = freshVariable("Set");
 const b = freshVariable("Set");
@@ -97,10 +97,12 @@ function countFacts(sets: readonly Term[], count: Term, passes: Test, trigger: T
   );
 }
 
-SIZE.state(forall([a], atMost(ZERO, setSize(a)), [[setSize(a)]]));
-SIZE.state(forall([a], setAnchorAssertion(a), [[setSize(a)]]), SET_FACT_LEVELS.pairs);
-const OF_FEW = countFacts([a], setSize(a), (element) => isSetMember(element, a), [setAnchorAssertion(a)]);
-SIZE.state(OF_FEW, SET_FACT_LEVELS.counts);
+SIZE.state(forall([a], atMost(ZERO, setCardinality(a)), [[setCardinality(a)]]));
+SIZE.state(forall([a], anchorAssertionForSet(a), [[setCardinality(a)]]), CARDINALITY_FACT_LEVELS.pairs);
+const OF_FEW = countFacts([a], setCardinality(a), (element) => isSetMember(element, a), [
+  anchorAssertionForSet(a),
+]);
+SIZE.state(OF_FEW, CARDINALITY_FACT_LEVELS.counts);
 
 /** That a set has as many members as its size says, up to two. It is an instance of a fact, for a query of a lower level. */
 export function memberExistenceFact(set: Term): Term {
@@ -114,21 +116,21 @@ for (const [first, second] of [
 ] as const) {
   const isExtra = isOnlyIn(first, second);
   const larger = implies(
-    lessThan(setSize(second), setSize(first)),
+    lessThan(setCardinality(second), setCardinality(first)),
     isExtra(witness("extra", [a, b], isExtra)),
   );
-  SIZE.state(forall([a, b], larger, [[setAnchorAssertion(a), setSize(b)]]));
+  SIZE.state(forall([a, b], larger, [[anchorAssertionForSet(a), setCardinality(b)]]));
 }
 {
   const more = ofPassing("more", [a, b], isOnlyIn(a, b), (all) => all.length);
   const fewer = ofPassing("fewer", [a, b], isOnlyIn(b, a), (all) => all.length);
-  const pair = [setAnchorAssertion(a), setSize(b)];
+  const pair = [anchorAssertionForSet(a), setCardinality(b)];
   const facts = and(
-    forall([a, b], equals(minus(setSize(a), setSize(b)), minus(more, fewer)), [pair]),
+    forall([a, b], equals(minus(setCardinality(a), setCardinality(b)), minus(more, fewer)), [pair]),
     countFacts([a, b], more, isOnlyIn(a, b), pair),
     countFacts([b, a], fewer, isOnlyIn(b, a), pair),
   );
-  SIZE.state(facts, SET_FACT_LEVELS.counts);
+  SIZE.state(facts, CARDINALITY_FACT_LEVELS.counts);
 }
 
 /** The span of each symbol of {@link isSubsetOfSpan}. */
@@ -147,32 +149,35 @@ export function isSubsetOfSpan(set: Term, span: IntegerSpan): Term {
       new FiniteSet(elementsIn(one).filter((element) => elementsIn(other).includes(element)));
     const common = declare("Set", shared, ["Set", "Set"]).of(a, b);
     const length = spanLength(span);
-    const overlap = minus(plus(setSize(a), setSize(b)), length);
+    const overlap = minus(plus(setCardinality(a), setCardinality(b)), length);
     const isCommon = (element: Term): Term => and(isSetMember(element, a), isSetMember(element, b));
     const ofPairs = (fact: Term): Term =>
-      forall([a, b], implies(and(of(a), of(b)), fact), [[setAnchorAssertion(a), of(b)]]);
+      forall([a, b], implies(and(of(a), of(b)), fact), [[anchorAssertionForSet(a), of(b)]]);
     const ofElements = and(
       implies(isSetMember(x, a), isInSpan(x, span)),
-      implies(and(isInSpan(x, span), atMost(length, setSize(a))), isSetMember(x, a)),
+      implies(and(isInSpan(x, span), atMost(length, setCardinality(a))), isSetMember(x, a)),
     );
     const isGap = (element: Term): Term => and(isInSpan(element, span), not(isSetMember(element, a)));
-    const hasGap = implies(and(of(a), lessThan(setSize(a), length)), isGap(witness("gap", [a], isGap)));
+    const hasGap = implies(
+      and(of(a), lessThan(setCardinality(a), length)),
+      isGap(witness("gap", [a], isGap)),
+    );
     symbol.support = (world) => {
       const [low, high] = [world.value(span.low), world.value(span.high)] as [number, number];
       return getOrCreate(subsets, `${low} ${high}`, () => subsetsOf(low, high));
     };
     spans.set(symbol, span);
-    symbol.state(forall([a], implies(of(a), atMost(setSize(a), length)), [[of(a)]]));
+    symbol.state(forall([a], implies(of(a), atMost(setCardinality(a), length)), [[of(a)]]));
     symbol.state(forall([a, x], implies(of(a), ofElements), [[of(a), isSetMember(x, a)]]));
     symbol.state(ofPairs(implies(lessThan(ZERO, overlap), isCommon(witness("shared", [a, b], isCommon)))));
-    symbol.state(forall([a], hasGap, [[setAnchorAssertion(a), of(a)]]), SET_FACT_LEVELS.counts);
+    symbol.state(forall([a], hasGap, [[anchorAssertionForSet(a), of(a)]]), CARDINALITY_FACT_LEVELS.counts);
     symbol.state(
-      forall([a, b], implies(and(of(a), of(b)), atMost(overlap, setSize(common))), [[of(a), of(b)]]),
-      SET_FACT_LEVELS.overlaps,
+      forall([a, b], implies(and(of(a), of(b)), atMost(overlap, setCardinality(common))), [[of(a), of(b)]]),
+      CARDINALITY_FACT_LEVELS.overlaps,
     );
     symbol.state(
       forall([a, b, x], equals(isSetMember(x, common), isCommon(x)), [[isSetMember(x, common)]]),
-      SET_FACT_LEVELS.overlaps,
+      CARDINALITY_FACT_LEVELS.overlaps,
     );
     return [own];
   });
@@ -193,7 +198,7 @@ function subsetsOf(low: number, high: number): FiniteSet[][] | undefined {
 }
 
 /** What {@link setComprehension} has made a symbol of: the test of its members, and the variables in it that are the symbol's arguments. */
-export const setDefinitions = new WeakMap<
+export const setComprehensionsBySymbol = new WeakMap<
   FunctionSymbol,
   { readonly condition: Term; readonly parameters: readonly Term[] }
 >();
@@ -214,17 +219,22 @@ export function setComprehension(element: Term, test: Term, span: IntegerSpan | 
       const own = declare("Set", (world) => {
         return new FiniteSet(enumerateBinderValues(world, [element], condition).flat() as Literal[]);
       });
-      setDefinitions.set(own.symbol, { condition, parameters });
+      setComprehensionsBySymbol.set(own.symbol, { condition, parameters });
       const has = isSetMember(element, own.of());
       const variables = [...parameters, element];
       const reads = subterms([condition]).filter(
         (term) => isPattern(term, variables) && term.operands.includes(element),
       );
-      const triggers = [[has], ...reads.slice(0, MAX_TRIGGERS).map((read) => [setSize(own.of()), read])];
+      const triggers = [
+        [has],
+        ...reads.slice(0, MAX_TRIGGERS).map((read) => [setCardinality(own.of()), read]),
+      ];
       own.symbol.state(forall(variables, equals(has, condition), triggers));
       if (span !== undefined) {
         const isFixed = ends.every(({ free }) => free.length === 0);
-        const limit = isFixed ? isSubsetOfSpan(own.of(), span) : atMost(setSize(own.of()), spanLength(span));
+        const limit = isFixed
+          ? isSubsetOfSpan(own.of(), span)
+          : atMost(setCardinality(own.of()), spanLength(span));
         own.symbol.state(forall(parameters, limit, [[own.of()]]));
       }
       return [own];
@@ -252,17 +262,17 @@ export function eliminateSubsetQuantifier(set: Term, condition: Term): Term | un
   let span: IntegerSpan | undefined;
   for (const part of conjunctsOf(condition)) {
     const excess = part.operator === "<=" ? minus(part.operands[0]!, part.operands[1]!) : ZERO;
-    const factor = linearForm(excess).parts.get(setSize(set));
+    const factor = linearForm(excess).parts.get(setCardinality(set));
     if (!part.mentions([set])) others!.push(part);
     else if (span === undefined && part.operands[0] === set && spans.has(part.details.symbol!))
       span = spans.get(part.details.symbol!);
-    else if (factor === -1) leasts!.push(plus(excess, setSize(set)));
-    else if (factor === 1) mosts!.push(minus(setSize(set), excess));
+    else if (factor === -1) leasts!.push(plus(excess, setCardinality(set)));
+    else if (factor === 1) mosts!.push(minus(setCardinality(set), excess));
     else tests!.push(testOfMembers(part, set, element));
   }
   if (span === undefined || [...tests!, ...leasts!, ...mosts!].some((term) => term.mentions([set])))
     return undefined;
-  const passing = setSize(setComprehension(element, and(isInSpan(element, span), ...tests!), span));
+  const passing = setCardinality(setComprehension(element, and(isInSpan(element, span), ...tests!), span));
   return and(
     ...others!,
     ...leasts!.flatMap((least) => [passing, ...mosts!].map((most) => atMost(least, most))),

@@ -7,12 +7,12 @@ import {
   constantTriggerAssertions,
   type FallbackTriggerKind,
   fallbackTrigger,
-  setTriggerAssertions,
+  triggerAssertionsForSets,
 } from "./marks.ts";
-import { templateInverseAssertions } from "./names.ts";
+import { stringTemplateInverseAssertions } from "./names.ts";
 import { bitVectorEncoding, INTEGER_ENCODING, type NumberEncoding } from "./numerals.ts";
-import { substitution } from "./quantifiers.ts";
-import { memberExistenceFact, setAnchorAssertion } from "./sizes.ts";
+import { makeSubstitution } from "./quantifiers.ts";
+import { anchorAssertionForSet, memberExistenceFact } from "./sizes.ts";
 import { type FunctionSymbol, type Sort, type SymbolFact, subterms, type Term } from "./term.ts";
 
 export interface SmtQuery {
@@ -89,10 +89,10 @@ export function buildSmtQuery(
   );
   const all = [
     ...stated,
-    ...anchors.map(setAnchorAssertion),
-    ...templateInverseAssertions(stated),
+    ...anchors.map(anchorAssertionForSet),
+    ...stringTemplateInverseAssertions(stated),
     ...(marks === "constants" ? constantTriggerAssertions(stated) : []),
-    ...(marks === "sets" ? [...setTriggerAssertions(symbols), ...anchors.map(memberExistenceFact)] : []),
+    ...(marks === "sets" ? [...triggerAssertionsForSets(symbols), ...anchors.map(memberExistenceFact)] : []),
   ];
   if (all.some(({ free }) => free.length > 0)) throw new Error("a formula has a free variable");
   const writer = new Writer(
@@ -118,7 +118,7 @@ function symbolFacts(assertions: readonly Term[]): Term[] {
       const trigger = fact.operands.slice(1).find(({ details }) => details.symbol === symbol);
       const isDefinition =
         fact.operator === "forall" && trigger?.operands.every((one) => one.operator === "variable");
-      return isDefinition ? substitution(trigger!.operands, operands)(fact.operands[0]!) : [];
+      return isDefinition ? makeSubstitution(trigger!.operands, operands)(fact.operands[0]!) : [];
     }),
   );
 }

@@ -75,13 +75,13 @@ export function modulo(term: Term, divisor: number): Term {
   return internTerm("mod", "Int", [term, literal(divisor)]);
 }
 
-/** The most values that {@link possibleValues} lists. */
+/** The most values that {@link possibleTermValues} lists. */
 export const MAX_POSSIBLE_VALUES = 64;
 
 const known = new WeakMap<Term, readonly Term[] | undefined>();
 
 /** Literals among which the value of a term is; `undefined` if they are many or unknown. */
-export function possibleValues(term: Term): readonly Term[] | undefined {
+export function possibleTermValues(term: Term): readonly Term[] | undefined {
   if (!known.has(term)) {
     const values = [...new Set(listValues(term))];
     known.set(term, values.length === 0 || values.length > MAX_POSSIBLE_VALUES ? undefined : values);
@@ -98,11 +98,11 @@ function listValues(term: Term): readonly Term[] | undefined {
     case "apply":
       return details.symbol!.values;
     case "ite": {
-      const [yes, no] = [possibleValues(second!), possibleValues(third!)];
+      const [yes, no] = [possibleTermValues(second!), possibleTermValues(third!)];
       return yes && no && [...yes, ...no];
     }
     case "div":
-      return possibleValues(first!)?.map((value) => quotient(value, second!.literal as number));
+      return possibleTermValues(first!)?.map((value) => quotient(value, second!.literal as number));
     case "mod":
       return integerLiteralsBetween(0, (second!.literal as number) - 1);
     case "sum": {
@@ -119,9 +119,9 @@ function listValues(term: Term): readonly Term[] | undefined {
   }
 }
 
-/** The least and the greatest of {@link possibleValues}. */
+/** The least and the greatest of {@link possibleTermValues}. */
 export function termValueBounds(term: Term): readonly [number, number] | undefined {
-  const values = possibleValues(term)?.map(({ literal }) => literal as number);
+  const values = possibleTermValues(term)?.map(({ literal }) => literal as number);
   return values && [Math.min(...values), Math.max(...values)];
 }
 

@@ -38,7 +38,7 @@ export interface TermEvaluator {
 export type SymbolMeaning = (world: TermEvaluator, ...given: ConcreteDatum[]) => ConcreteDatum;
 
 /** The arguments at which a symbol is neither false nor 0, given those that are known; `undefined` if they are too many. */
-export type SymbolSupport = (
+export type NonZeroArgumentsLister = (
   world: TermEvaluator,
   known: readonly (ConcreteDatum | undefined)[],
 ) => readonly ConcreteDatum[][] | undefined;
@@ -80,7 +80,7 @@ export class FunctionSymbol {
   readonly range: Sort;
   /** A bound, a parameter and a part of the state have none. */
   readonly meaning: SymbolMeaning | undefined;
-  support: SymbolSupport | undefined;
+  support: NonZeroArgumentsLister | undefined;
 
   constructor(name: string, domain: readonly Sort[], range: Sort, meaning?: SymbolMeaning) {
     this.name = name;

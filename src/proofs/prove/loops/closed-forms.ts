@@ -3,7 +3,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, conjunctsOf, equals, ite, not, or } from "../logic/formulas.ts";
 import type { LoopCarriedTerm } from "../logic/loop.ts";
-import { simplifierAssuming, substitution } from "../logic/quantifiers.ts";
+import { makeSubstitution, simplifierAssuming } from "../logic/quantifiers.ts";
 import { findSequenceTheory } from "../logic/sequences.ts";
 import { spanLength } from "../logic/sizes.ts";
 import {
@@ -11,13 +11,13 @@ import {
   minus,
   plus,
   plusConstant,
-  possibleValues,
+  possibleTermValues,
   times,
   tryWithSafeIntegers,
 } from "../logic/sums.ts";
 import { FALSE, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { SymbolicArray } from "../values/list.ts";
-import { itemsBeforeCurrent, lastItemSubstitution } from "../values/portions.ts";
+import { lastItemSubstitution, segmentItemsBeforeCurrent } from "../values/portions.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import {
   type ArraySegment,
@@ -31,7 +31,7 @@ import {
   substituteInSegment,
 } from "../values/segment.ts";
 import { commonShapeOf, SequenceShape } from "../values/shapes.ts";
-import { nestSegments } from "./effects.ts";
+import { flatMapArraySegment } from "./effects.ts";
 
 /** The values of a term that a loop hands on, as long as no iteration exits. */
 export interface ClosedForm {
@@ -52,7 +52,7 @@ export interface ClosedFormContext {
 
 /** @param over gives the value after some items of a family */
 const courseOver = (items: ArraySegment, over: (some: ArraySegment) => Term): ClosedForm => ({
-  during: over(itemsBeforeCurrent(items)),
+  during: over(segmentItemsBeforeCurrent(items)),
   atEnd: over(items),
 });
 
@@ -100,7 +100,7 @@ function steady(
   const rank = rising ? minus(own, span.low) : minus(plusConstant(span.high, -1), own);
   for (const step of [1, -1]) {
     const during = plus(initial, times(rank, step));
-    const guess = substitution([before], [during]);
+    const guess = makeSubstitution([before], [during]);
     if (goingOn(guess(after), guess(exit)) === plusConstant(during, step))
       return { during, atEnd: plus(initial, times(spanLength(span), step)) };
   }
@@ -113,7 +113,9 @@ function counterCourse(
   { segment, exit, open }: ClosedFormContext,
 ): ClosedForm | undefined {
   const change = changeOf(goingOn(after, exit), before);
-  const steps = change.mentions(open) ? undefined : possibleValues(change)?.filter((value) => value !== ZERO);
+  const steps = change.mentions(open)
+    ? undefined
+    : possibleTermValues(change)?.filter((value) => value !== ZERO);
   if (steps?.length !== 1) return undefined;
   return courseOver(filterSegment(segment, equals(change, steps[0]!)), (some) =>
     plus(initial, times(segmentItemCount(dropDeterminedBinders(some)), steps[0]!.literal as number)),
@@ -147,9 +149,9 @@ export function blindWriteClosedForm(
     return undefined;
   const shape = new SequenceShape(commonShapeOf([added[0]!.item]), { isStored: false });
   return courseOver(segment, (some) => {
-    const other = substitution(binderVariablesOf(segment), binderVariablesOf(some));
+    const other = makeSubstitution(binderVariablesOf(segment), binderVariablesOf(some));
     const items = dropDeterminedBinders(
-      nestSegments(
+      flatMapArraySegment(
         some,
         added.map((one) => substituteInSegment(one, other)),
       ),
@@ -169,7 +171,7 @@ function lastOf(
   const last = lastItemSubstitution(some);
   return ite(
     last(some.guard),
-    last(substitution(binderVariablesOf(segment), binderVariablesOf(some))(value)),
+    last(makeSubstitution(binderVariablesOf(segment), binderVariablesOf(some))(value)),
     initial,
   );
 }
@@ -179,7 +181,10 @@ function asConditionalWrite(after: Term, before: Term): { readonly when: Term; r
   if (after === before) return { when: FALSE, value: before };
   if (!after.mentions([before])) return { when: TRUE, value: after };
   if (after.sort === "Bool") {
-    const [ifSet, ifClear] = [TRUE, FALSE].map((one) => substitution([before], [one])(after)) as [Term, Term];
+    const [ifSet, ifClear] = [TRUE, FALSE].map((one) => makeSubstitution([before], [one])(after)) as [
+      Term,
+      Term,
+    ];
     if (and(ifClear, not(ifSet)) === FALSE)
       return { when: or(ifClear, not(ifSet)), value: ifSet === TRUE ? TRUE : ifClear };
   }

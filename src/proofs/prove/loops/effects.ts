@@ -1,11 +1,16 @@
 /** What all iterations of a loop write and collect, from what one does. */
 
 import { and, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
-import { eliminateVariables, exists, type Substitution, substitution } from "../logic/quantifiers.ts";
+import { eliminateVariables, exists, makeSubstitution, type Substitution } from "../logic/quantifiers.ts";
 import { FALSE, freshVariable, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { runUnderCondition } from "../values/execution.ts";
-import type { JournalWrite, KeyedStateTerms, MutableAccess, PromotableLocation } from "../values/journal.ts";
-import { itemsBefore, lastItemSubstitution } from "../values/portions.ts";
+import type {
+  JournalWrite,
+  MutableObjectAccess,
+  PromotableLocation,
+  SymbolicStateTable,
+} from "../values/journal.ts";
+import { lastItemSubstitution, segmentItemsBefore } from "../values/portions.ts";
 import {
   type ArraySegment,
   binderVariablesOf,
@@ -30,15 +35,15 @@ export interface LoopExit {
 export function findLoopCarriedState(
   segment: ArraySegment,
   pass: SymbolicIteration,
-  traced: readonly KeyedStateTerms[],
-): PromotableLocation | KeyedStateTerms | undefined {
+  traced: readonly SymbolicStateTable[],
+): PromotableLocation | SymbolicStateTable | undefined {
   const binders = binderVariablesOf(segment);
   const { reads, writes, pushes, exit } = pass;
   const isRepeated = ({ when }: { readonly when: Term }): boolean => and(when, not(exit.when)) !== FALSE;
   for (const [{ list }, segments] of pushes)
     if (segments.some(isRepeated) && reads.some(({ target }) => target === list)) return list;
   const clashing = writes.filter((write) => {
-    const isClash = (other: MutableAccess): boolean =>
+    const isClash = (other: MutableObjectAccess): boolean =>
       other.target === write.target && !areApart(write, other, binders);
     const isSame = (other: JournalWrite): boolean =>
       write.values.every(
@@ -58,7 +63,7 @@ export function findLoopCarriedState(
 /** All that an iteration writes to a table, as one write.  @returns `undefined` if it writes nothing there */
 export function mergeIterationWrites(
   { writes, exit }: SymbolicIteration,
-  table: KeyedStateTerms,
+  table: SymbolicStateTable,
 ): JournalWrite | undefined {
   const own = writes.filter((write) => write.table === table);
   const places = own.map(({ when, at }) => and(simplifyGiven(when, not(exit.when)), at));
@@ -70,11 +75,11 @@ export function mergeIterationWrites(
 }
 
 /** Whether two accesses meet only if the same iteration makes both. */
-function areApart(one: MutableAccess, other: MutableAccess, binders: readonly Term[]): boolean {
+function areApart(one: MutableObjectAccess, other: MutableObjectAccess, binders: readonly Term[]): boolean {
   const others = binders.map(({ sort }) => freshVariable(sort));
   const { condition, replace } = eliminateVariables(
     [...one.keys, ...others],
-    and(one.at, substitution(binders, others)(other.at)),
+    and(one.at, makeSubstitution(binders, others)(other.at)),
   );
   return condition === FALSE || others.every((term, i) => replace(term) === binders[i]);
 }
@@ -84,18 +89,18 @@ export function applyAllIterationEffects(
   segment: ArraySegment,
   pass: SymbolicIteration,
   ending: LoopExit,
-  traced: readonly KeyedStateTerms[],
+  traced: readonly SymbolicStateTable[],
 ): void {
   const binders = binderVariablesOf(segment);
   const goesOn = not(pass.exit.when);
   const variants = [{ when: not(ending.when), items: segment }];
   if (ending.when !== FALSE && pass.writes.length + pass.pushes.size > 0)
-    variants.push({ when: ending.when, items: itemsBefore(segment, binders.map(ending.at)) });
+    variants.push({ when: ending.when, items: segmentItemsBefore(segment, binders.map(ending.at)) });
   const joined = traced.flatMap((table) => mergeIterationWrites(pass, table) ?? []);
   for (const write of [...pass.writes.filter(({ table }) => !traced.includes(table!)), ...joined]) {
     if (and(write.when, goesOn) === FALSE) continue;
     const redo = (items: ArraySegment): void => {
-      const { at, values } = lastWriteAcrossItems(write, {
+      const { at, values } = lastWriteAcrossIterations(write, {
         ...items,
         guard: and(items.guard, simplifyGiven(write.when, goesOn)),
       });
@@ -111,7 +116,9 @@ export function applyAllIterationEffects(
     for (const { item } of segments) termsOfValue(item);
     if (segments.length > 0)
       end.append(
-        variants.map(({ when, items }) => dropDeterminedBinders({ ...nestSegments(items, segments), when })),
+        variants.map(({ when, items }) =>
+          dropDeterminedBinders({ ...flatMapArraySegment(items, segments), when }),
+        ),
       );
   }
 }
@@ -119,7 +126,7 @@ export function applyAllIterationEffects(
 type Writing = Pick<JournalWrite, "at" | "values">;
 
 /** What some items write together. Where several write to one place, the last counts. */
-export function lastWriteAcrossItems(write: Writing, items: ArraySegment): Writing {
+export function lastWriteAcrossIterations(write: Writing, items: ArraySegment): Writing {
   const { left, condition, replace } = eliminateVariables(
     binderVariablesOf(items),
     and(items.guard, write.at),
@@ -139,7 +146,7 @@ export function lastWriteAcrossItems(write: Writing, items: ArraySegment): Writi
 }
 
 /** The family of what each item of `outer` appends. */
-export function nestSegments(outer: ArraySegment, segments: readonly ArraySegment[]): ArraySegment {
+export function flatMapArraySegment(outer: ArraySegment, segments: readonly ArraySegment[]): ArraySegment {
   const inner = mergeSegments(segments);
   return {
     when: TRUE,

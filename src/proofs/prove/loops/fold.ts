@@ -1,7 +1,7 @@
 /** Finds the values of the variables that a loop carries from one iteration to the next, as terms of its item. */
 
 import { SymbolicLoop } from "../logic/loop.ts";
-import { type Substitution, substitution } from "../logic/quantifiers.ts";
+import { makeSubstitution, type Substitution } from "../logic/quantifiers.ts";
 import { type Term, TRUE } from "../logic/term.ts";
 import { type ArraySegment, iterationSpaceOf } from "../values/segment.ts";
 import {
@@ -53,7 +53,7 @@ export function summarizeLoop(items: ArraySegment, pass: SymbolicIteration): Loo
     (part) => known.get(part.before) ?? rest[open.findIndex(({ before }) => before === part.before)]!,
   );
   const by = (pick: (course: ClosedForm) => Term): Substitution =>
-    substitution(
+    makeSubstitution(
       all.map(({ before }) => before),
       courses.map(pick),
     );
@@ -92,7 +92,7 @@ function solveParts(
   for (const part of open) {
     const course = find(part, { segment, exit, open: open.map(({ before }) => before) });
     if (course === undefined) continue;
-    const during = substitution([part.before], [course.during]);
+    const during = makeSubstitution([part.before], [course.during]);
     const others = open.flatMap((other) =>
       other === part ? [] : [{ ...other, after: during(other.after), normal: during(other.normal) }],
     );

@@ -1,7 +1,7 @@
 /** `array[position] = value`. Within a loop such writes happen in parallel, so they may leave holes that others fill. */
 
 import { and, atMost, conjunctsOf, equals, lessThan, maxTerm, minTerm, not } from "../logic/formulas.ts";
-import { eliminateVariables, exists, substitution } from "../logic/quantifiers.ts";
+import { eliminateVariables, exists, makeSubstitution } from "../logic/quantifiers.ts";
 import { linearForm, minus, plus, plusConstant } from "../logic/sums.ts";
 import { FALSE, literal, type Term, TRUE, ZERO } from "../logic/term.ts";
 import { ARRAY_INDEX_VARIABLE } from "../values/changing-items.ts";
@@ -9,11 +9,11 @@ import { noteHazard, symbolicExecution } from "../values/execution.ts";
 import type { JournalWrite } from "../values/journal.ts";
 import { ARRAY_HOLE, SymbolicArray } from "../values/list.ts";
 import { lastItemSubstitution } from "../values/portions.ts";
-import { type ArraySegment, segmentOverSpan, singleItemSegment } from "../values/segment.ts";
+import { type ArraySegment, arraySegmentOverSpan, singleItemSegment } from "../values/segment.ts";
 import { allItemsSatisfy } from "../values/shapes.ts";
 import {
-  activeCaseSatisfies,
-  mergeValues,
+  activeUnionCaseSatisfies,
+  mergeValuesByCondition,
   removeUnionCase,
   substituteInValue,
   type Value,
@@ -45,8 +45,8 @@ interface Writing {
 }
 
 const forPosition = (position: Term, { at, value, isSummary }: Writing, otherwise: Value): Value => {
-  const here = substitution([ARRAY_INDEX_VARIABLE], [position]);
-  return mergeValues(here(at), isSummary ? substituteInValue(value, here) : value, otherwise);
+  const here = makeSubstitution([ARRAY_INDEX_VARIABLE], [position]);
+  return mergeValuesByCondition(here(at), isSummary ? substituteInValue(value, here) : value, otherwise);
 };
 
 const assignItems = (segments: readonly ArraySegment[], writing: Writing): readonly ArraySegment[] =>
@@ -89,7 +89,7 @@ function writeAll(list: SymbolicArray, writing: Writing, mayGrow: boolean): void
 function beyond(length: Term, writing: Writing): ArraySegment {
   const { when, high } = endOf(writing.at);
   return {
-    ...segmentOverSpan({ low: length, high }, (position) => forPosition(position, writing, ARRAY_HOLE)),
+    ...arraySegmentOverSpan({ low: length, high }, (position) => forPosition(position, writing, ARRAY_HOLE)),
     when,
   };
 }
@@ -133,7 +133,8 @@ function limitIn(test: Term, side: number): Term | undefined {
 
 /** The segments of an array. It is a hazard if it has a hole. */
 export function requireHoleFreeSegments(list: SymbolicArray): ArraySegment[] {
-  const isFilled = (item: Value): Term => activeCaseSatisfies(item, (one) => literal(one !== ARRAY_HOLE));
+  const isFilled = (item: Value): Term =>
+    activeUnionCaseSatisfies(item, (one) => literal(one !== ARRAY_HOLE));
   noteHazard("limit", not(allItemsSatisfy(list, isFilled)), LEAVES_HOLE);
   return list.segments.map(dropHoleFromItem);
 }

@@ -33,7 +33,7 @@ import {
   runUnderCondition,
   symbolicExecution,
 } from "../values/execution.ts";
-import { type KeyedStateTerms, LoopEffectJournal } from "../values/journal.ts";
+import { LoopEffectJournal, type SymbolicStateTable } from "../values/journal.ts";
 import type { SymbolicArray } from "../values/list.ts";
 import {
   type ArraySegment,
@@ -60,7 +60,7 @@ import {
   type SymbolicIteration,
   substituteInIteration,
 } from "./pass.ts";
-import { StateTableRecurrence } from "./trace.ts";
+import { LoopCarriedStateRecurrence } from "./trace.ts";
 
 /** Runs `body` for the items of `list` in order, until it exits. */
 export function iterateSymbolicArray(list: SymbolicArray, body: LoopBody): EarlyExit {
@@ -146,7 +146,7 @@ const MAX_ATTEMPTS = 24;
 interface Findings {
   readonly attempts: number;
   /** The parts of the state that need a trace, and the variables on which the traces depend. */
-  readonly tables: readonly KeyedStateTerms[];
+  readonly tables: readonly SymbolicStateTable[];
   readonly parameters: readonly Term[];
 }
 
@@ -161,7 +161,7 @@ function summarize(
     attempts < MAX_ATTEMPTS
       ? summarize(segment, body, { ...found, ...more, attempts: attempts + 1 })
       : refuseToProve("the iterations of this loop share too many parts of the state: split it");
-  const traces = tables.map((table) => new StateTableRecurrence(table, segment, parameters));
+  const traces = tables.map((table) => new LoopCarriedStateRecurrence(table, segment, parameters));
   const general = traces.reduce(
     (code, { table, terms }) =>
       () =>

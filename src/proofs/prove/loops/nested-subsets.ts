@@ -2,7 +2,7 @@
 
 import { evaluationOnlyProduct } from "../logic/computed.ts";
 import type { Term } from "../logic/term.ts";
-import { noteWorkSize } from "../values/execution.ts";
+import { noteWorkSizeWatchpoint } from "../values/execution.ts";
 import type { SymbolicArray } from "../values/list.ts";
 
 /** The triples of the majorities of seven nodes are a few less. */
@@ -20,7 +20,7 @@ export function runWithSubsetNestingLimit<T>({ segments }: SymbolicArray, loop: 
   const outer = around;
   around = [...outer, ...own];
   try {
-    if (around.length > 1) noteWorkSize(evaluationOnlyProduct(around), MAX_TUPLES);
+    if (around.length > 1) noteWorkSizeWatchpoint(evaluationOnlyProduct(around), MAX_TUPLES);
     return loop();
   } finally {
     around = outer;

@@ -5,7 +5,7 @@ import type { Substitution } from "../logic/quantifiers.ts";
 import { FALSE, freshVariable, type Term } from "../logic/term.ts";
 import type { ArrayAppendTarget } from "../values/changing-items.ts";
 import {
-  captureExecutionNotes,
+  captureHazardsAndWatchpoints,
   type ExecutionHazard,
   refuseToProve,
   runUnderCondition,
@@ -15,8 +15,8 @@ import {
 import {
   type JournalWrite,
   LoopEffectJournal,
-  type MutableAccess,
   type MutableCell,
+  type MutableObjectAccess,
   type PromotableLocation,
   Shared,
 } from "../values/journal.ts";
@@ -50,7 +50,7 @@ export interface SymbolicIteration {
   readonly after: readonly (readonly Term[])[];
   /** The variables that were assigned, with their values after the pass. */
   readonly cells: ReadonlyMap<MutableCell, { readonly when: Term; readonly value: Value }>;
-  readonly reads: readonly MutableAccess[];
+  readonly reads: readonly MutableObjectAccess[];
   readonly writes: readonly JournalWrite[];
   readonly pushes: ReadonlyMap<ArrayAppendTarget, readonly ArraySegment[]>;
   readonly hazards: readonly ExecutionHazard[];
@@ -109,7 +109,7 @@ function onePass(
       );
   const whenOf = (assignments: readonly EarlyExit[]): Term => or(...assignments.map(({ when }) => when));
   try {
-    const { result: exit, hazards, watchpoints } = captureExecutionNotes(() => journal.record(run));
+    const { result: exit, hazards, watchpoints } = captureHazardsAndWatchpoints(() => journal.record(run));
     return {
       exit: inLoop(exit),
       carried,

@@ -19,7 +19,7 @@ import {
   tuplesEqual,
 } from "../logic/formulas.ts";
 import { type ConcreteLoopRun, type LoopCarriedTerm, SymbolicLoop } from "../logic/loop.ts";
-import { eliminateVariables, forall, substitution } from "../logic/quantifiers.ts";
+import { eliminateVariables, forall, makeSubstitution } from "../logic/quantifiers.ts";
 import { findSequenceTheory } from "../logic/sequences.ts";
 import { isInSpan } from "../logic/sizes.ts";
 import {
@@ -33,7 +33,7 @@ import {
   ZERO,
 } from "../logic/term.ts";
 import { noteSolverDifficulty } from "../values/execution.ts";
-import { itemsBefore, lastItemSubstitution } from "../values/portions.ts";
+import { lastItemSubstitution, segmentItemsBefore } from "../values/portions.ts";
 import {
   type ArraySegment,
   binderVariablesOf,
@@ -121,7 +121,7 @@ class Recurrence {
     const first = firstItemSubstitution({ ...segment, guard: exits });
     const isAtExit = tuplesEqual(
       whole.values,
-      partial.values.map(substitution(place, this.#binders.map(first))),
+      partial.values.map(makeSubstitution(place, this.#binders.map(first))),
     );
     for (const { symbol } of partial.symbols)
       symbol.state(this.#always(whole, implies(first(exits), isAtExit)));
@@ -149,7 +149,7 @@ class Recurrence {
   #stage(place: readonly Term[]): Stage {
     const { segment, parts, exit } = this.#given;
     const isEarlier = () =>
-      lexicographicallyLess(segment.order, segment.order.map(substitution(this.#binders, place)));
+      lexicographicallyLess(segment.order, segment.order.map(makeSubstitution(this.#binders, place)));
     const items = place.length === 0 ? segment : { ...segment, guard: and(segment.guard, isEarlier()) };
     const loop = new SymbolicLoop(iterationSpaceOf(items), exit, parts);
     const symbols = this.#before.map(({ sort }, i) =>
@@ -174,7 +174,7 @@ class Recurrence {
   /** A term with the values that the variables have before the item that the binders stand for. */
   #with({ symbols }: Stage, term: Term): Term {
     const values = symbols.map((one) => one.of(...this.#binders));
-    return substitution(this.#before, values)(term);
+    return makeSubstitution(this.#before, values)(term);
   }
 
   #always({ place, values }: Stage, fact: Term): Term {
@@ -227,7 +227,7 @@ class Recurrence {
         ...stage.place,
       ),
     );
-    const at = substitution(own, witnesses);
+    const at = makeSubstitution(own, witnesses);
     const isNormal = this.#given.parts.map((part) => equals(part.before, part.normal));
     const values = pick(stage.values);
     const isMade = and(
@@ -259,14 +259,14 @@ class Recurrence {
       )
       .map((equation) => eliminateVariables(this.#binders, equation))
       .flatMap(({ left, replace }) => (left.length === 0 ? [replace(isSettled)] : []));
-    return substitution(this.#before, values)(and(forall(this.#binders, isSettled), ...picked));
+    return makeSubstitution(this.#before, values)(and(forall(this.#binders, isSettled), ...picked));
   }
 
   #absorbs(): Term {
     const { guard, order } = this.#given.segment;
     const others = this.#binders.map(({ sort }) => freshVariable(sort));
-    const other = substitution(this.#binders, others);
-    const next = substitution(this.#before, this.#after);
+    const other = makeSubstitution(this.#binders, others);
+    const next = makeSubstitution(this.#before, this.#after);
     const stays = other(this.#isStable);
     const isPassed = and(other(guard), lexicographicallyLess(order.map(other), order), stays);
     return forall(
@@ -278,12 +278,12 @@ class Recurrence {
   /** The values, by those of `earlier` before the last item. The solver does not unfold these, or it would go on for ever. */
   #unfolded({ place, values }: Stage, earlier: Stage): Term {
     const { segment } = this.#given;
-    const some = place.length === 0 ? segment : itemsBefore(segment, place);
+    const some = place.length === 0 ? segment : segmentItemsBefore(segment, place);
     const last = lastItemSubstitution(some);
     const made = this.#after.map((term, i) =>
       ite(last(some.guard), last(this.#with(earlier, term)), this.#initial[i]!),
     );
-    const isItem = place.length === 0 ? TRUE : substitution(this.#binders, place)(segment.guard);
+    const isItem = place.length === 0 ? TRUE : makeSubstitution(this.#binders, place)(segment.guard);
     return implies(isItem, tuplesEqual(values, made));
   }
 

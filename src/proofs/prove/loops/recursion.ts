@@ -4,7 +4,7 @@ import type { ConcreteDatum, ConcreteSequence } from "../logic/data.ts";
 import { defineSymbols } from "../logic/definitions.ts";
 import { and, not, tuplesEqual } from "../logic/formulas.ts";
 import { SymbolicLoop } from "../logic/loop.ts";
-import { forall, substitution } from "../logic/quantifiers.ts";
+import { forall, makeSubstitution } from "../logic/quantifiers.ts";
 import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
 import { FALSE, freshVariable, type Term, type TermEvaluator, TRUE } from "../logic/term.ts";
 import { symbolicExecution } from "../values/execution.ts";
@@ -62,7 +62,10 @@ export function reduceSequence(
     variables.map((before, i) => ({ before, after: next[i]!, initial: start[i]! })),
   );
   const forSome = (term: Term): Term =>
-    existsSatisfyingValues([...binders, ...variables], and(segment.guard, substitution(items, parts)(term)));
+    existsSatisfyingValues(
+      [...binders, ...variables],
+      and(segment.guard, makeSubstitution(items, parts)(term)),
+    );
   for (const hazard of pass.hazards) {
     const when = forSome(hazard.when);
     const surely = hazard.surely.mentions(variables) ? FALSE : forSome(hazard.surely);
@@ -102,7 +105,7 @@ export function reduceSequence(
         ),
         forall(
           [...parameters, sequence, ...items],
-          tuplesEqual(ofLonger, next.map(substitution(variables, of(sequence)))),
+          tuplesEqual(ofLonger, next.map(makeSubstitution(variables, of(sequence)))),
           ofLonger.map((term) => [term]),
         ),
       );

@@ -5,8 +5,8 @@
 
 import { type ConcreteDatum, tupleKey } from "../logic/data.ts";
 import { and, atMost, implies, ite, lexicographicallyLess, not, tuplesEqual } from "../logic/formulas.ts";
-import { forall, substitution } from "../logic/quantifiers.ts";
-import { SET_FACT_LEVELS } from "../logic/sizes.ts";
+import { forall, makeSubstitution } from "../logic/quantifiers.ts";
+import { CARDINALITY_FACT_LEVELS } from "../logic/sizes.ts";
 import {
   FunctionSymbol,
   freeVariablesIn,
@@ -18,15 +18,15 @@ import {
   type TermEvaluator,
 } from "../logic/term.ts";
 import { runWithinWorkBudget } from "../logic/work.ts";
-import type { JournalWrite, KeyedStateTerms } from "../values/journal.ts";
-import { itemsBeforeCurrent } from "../values/portions.ts";
+import type { JournalWrite, SymbolicStateTable } from "../values/journal.ts";
+import { segmentItemsBeforeCurrent } from "../values/portions.ts";
 import { type ArraySegment, binderVariablesOf } from "../values/segment.ts";
-import { lastWriteAcrossItems } from "./effects.ts";
+import { lastWriteAcrossIterations } from "./effects.ts";
 
 const MAX_STEPS_OF_LISTING = 100_000;
 
-export class StateTableRecurrence {
-  readonly table: KeyedStateTerms;
+export class LoopCarriedStateRecurrence {
+  readonly table: SymbolicStateTable;
   /** In which the keys of the table and the binders of the loop are free. */
   readonly terms: readonly Term[];
   readonly #segment: ArraySegment;
@@ -37,7 +37,7 @@ export class StateTableRecurrence {
   readonly #listing = new Set<string>();
 
   /** @param parameters the variables of the loops around this one, as far as it depends on them */
-  constructor(table: KeyedStateTerms, segment: ArraySegment, parameters: readonly Term[]) {
+  constructor(table: SymbolicStateTable, segment: ArraySegment, parameters: readonly Term[]) {
     const variables = [...parameters, ...table.keys, ...binderVariablesOf(segment)];
     this.table = table;
     this.#segment = { ...segment, item: undefined };
@@ -73,7 +73,7 @@ export class StateTableRecurrence {
     const lemmas = this.terms.map((_, i) => this.#bounds(i, write.at, values[i]!));
     for (const [i, { details }] of this.terms.entries()) {
       details.symbol!.state(always(this.#definition));
-      details.symbol!.state(always(byChanges), SET_FACT_LEVELS.counts);
+      details.symbol!.state(always(byChanges), CARDINALITY_FACT_LEVELS.counts);
       details.symbol!.lemmas.push(...lemmas[i]!);
     }
     const used = [...this.#definition, ...byChanges, ...lemmas.flat().map(({ goal }) => goal)];
@@ -108,9 +108,9 @@ export class StateTableRecurrence {
 
   /** The terms of the table after the earlier items have written `values` at some keys. */
   #afterEarlier(at: Term, values: readonly Term[]): Term[] {
-    const earlier = itemsBeforeCurrent(this.#segment);
-    const other = substitution(binderVariablesOf(this.#segment), binderVariablesOf(earlier));
-    const last = lastWriteAcrossItems({ at: other(at), values: values.map(other) }, earlier);
+    const earlier = segmentItemsBeforeCurrent(this.#segment);
+    const other = makeSubstitution(binderVariablesOf(this.#segment), binderVariablesOf(earlier));
+    const last = lastWriteAcrossIterations({ at: other(at), values: values.map(other) }, earlier);
     return this.#initial.map((term, i) => ite(last.at, last.values[i] as Term, term));
   }
 
@@ -121,7 +121,7 @@ export class StateTableRecurrence {
     const binders = binderVariablesOf(this.#segment);
     if (own.sort !== "Int") return [];
     const others = binders.map(({ sort }) => freshVariable(sort));
-    const other = substitution(binders, others);
+    const other = makeSubstitution(binders, others);
     const hasWritten = and(guard, other(and(guard, at)), lexicographicallyLess(order.map(other), order));
     // The solver knows the earlier item by what the code has read of it, and not by this trace.
     const reads = subterms([other(and(guard, at)), other(value)]).filter(

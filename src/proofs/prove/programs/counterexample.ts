@@ -1,7 +1,7 @@
 /** Turns the solver's model for an obligation that fails into a state and a step, in the program's own terms. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import type { WaiterKind } from "../../../systems/language/abstraction/abstract-program.ts";
+import type { CallFrameHolderKind } from "../../../systems/language/abstraction/abstract-program.ts";
 import {
   abstractStateLines,
   concreteStepText,
@@ -164,7 +164,7 @@ class Model {
         symbolic.getAll(some, literal(index)).map((value) => values.value(value)),
       );
     const named = (role: string) => this.#argumentsWhere((one) => one === role) as number[];
-    const copyCall = (holder: WaiterKind, index: number): void => {
+    const copyCall = (holder: CallFrameHolderKind, index: number): void => {
       copy([tables.waitPointTableName(holder), tables.callCountTableName(holder)], index);
       const place = state.waiting(holder, index)?.place;
       if (place)

@@ -8,12 +8,12 @@ import {
   violationInState,
   violationInStep,
 } from "../../../systems/language/abstraction/mistakes.ts";
-import { constantsGivenBy } from "../../../systems/language/abstraction/sizes.ts";
+import { theoremConstantSettings } from "../../../systems/language/abstraction/sizes.ts";
 import { AbstractState, waitingCallRequest } from "../../../systems/language/abstraction/state.ts";
 import * as tables from "../../../systems/language/abstraction/tables.ts";
 import { printValue } from "../../../systems/language/compile/values.ts";
 import { callText } from "../../../systems/language/steps/client.ts";
-import { MAX_TIMES_BOUND } from "../../../systems/language/syntax/ast.ts";
+import { MAX_LOGICAL_TIMES } from "../../../systems/language/syntax/ast.ts";
 
 export interface FailingRun {
   readonly first: AbstractState;
@@ -22,7 +22,7 @@ export interface FailingRun {
 }
 
 /** The run up to its first mistake; `undefined` if it has none. */
-export function runUpToMistake(
+export function runPrefixToFirstFailure(
   first: AbstractState,
   steps: readonly ConcreteTransition[],
 ): FailingRun | undefined {
@@ -77,7 +77,7 @@ function replayed(old: AbstractState, earlier: readonly ConcreteTransition[]): F
     if (countIn(oldOutcome.state) > countIn(formerly))
       invocations.set(countIn(oldOutcome.state), countIn(outcome.state));
   }
-  return runUpToMistake(first, steps);
+  return runPrefixToFirstFailure(first, steps);
 }
 
 const countIn = (state: AbstractState): number => state.get(tables.INVOCATION_COUNT_TABLE, 0) as number;
@@ -114,7 +114,7 @@ function workloadOf({ program, clients }: AbstractState, steps: readonly Concret
   return [
     `given clients = ${clients.length}`,
     ...calls,
-    ...constantsGivenBy(theorem, typed).map(
+    ...theoremConstantSettings(theorem, typed).map(
       ({ name }) => `${name.text} = ${printValue(constants.get(name.text)!)}`,
     ),
     `times = ${timesFor(steps)}`,
@@ -134,7 +134,7 @@ function timesFor(steps: readonly ConcreteTransition[]): number {
     return request === undefined || request.kind === "fault" ? [] : request.object;
   });
   return Math.min(
-    MAX_TIMES_BOUND,
+    MAX_LOGICAL_TIMES,
     Math.max(1, ...objects.map((object) => objects.filter((one) => one === object).length)),
   );
 }

@@ -11,10 +11,10 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, conjunctsOf, implies, not, or } from "../logic/formulas.ts";
 import {
   instantiateForall,
+  makeSubstitution,
   rebuildWithOperands,
   type Substitution,
   solveFor,
-  substitution,
 } from "../logic/quantifiers.ts";
 import { minus, plusConstant } from "../logic/sums.ts";
 import { FALSE, freshConstant, type Sort, subterms, type Term, TRUE } from "../logic/term.ts";
@@ -78,7 +78,7 @@ export class QuantifierInstantiator {
 
   instance(quantifier: Term, values: readonly Term[]): Term {
     return getOrCreate(this.#instances, [quantifier, ...values].map(({ id }) => id).join(), () =>
-      this.abstracted(substitution(quantifier.details.bound!, values)(quantifier.operands[0]!)),
+      this.abstracted(makeSubstitution(quantifier.details.bound!, values)(quantifier.operands[0]!)),
     );
   }
 

@@ -22,10 +22,10 @@ import {
   type ProgramViolation,
   requiredConjuncts,
 } from "../../../systems/language/abstraction/mistakes.ts";
-import { programSizesOf, provedTheoremText } from "../../../systems/language/abstraction/sizes.ts";
+import { programSizeParametersOf, provedTheoremText } from "../../../systems/language/abstraction/sizes.ts";
 import { sourceSpanOfStep } from "../../../systems/language/abstraction/steps.ts";
 import type { CompiledTheorem } from "../../../systems/language/compile/compile-theorem.ts";
-import { repeatedFreshArguments } from "../../../systems/language/compile/fresh-arguments.ts";
+import { freshArgumentReuseErrors } from "../../../systems/language/compile/fresh-arguments.ts";
 import { uncalledProcedures } from "../../../systems/language/steps/workload-gaps.ts";
 import type { Span } from "../../../systems/language/syntax/ast.ts";
 import {
@@ -86,7 +86,7 @@ export class ProgramProver {
       hasLateRequests: task.scope.faults.includes("late"),
     });
     const { typed, theorem } = this.#program.sources;
-    [this.#repeatedFreshArgument] = repeatedFreshArguments(typed, theorem, task.theorem.workloads);
+    [this.#repeatedFreshArgument] = freshArgumentReuseErrors(typed, theorem, task.theorem.workloads);
   }
 
   get assumptions(): string[] {
@@ -156,7 +156,7 @@ export class ProgramProver {
     const program = this.#program;
     if (this.#repeatedFreshArgument)
       return { verdict: "refused", refusal: formatError(this.#repeatedFreshArgument) };
-    const sizes = programSizesOf(program, scope.free, theorem.bounds.clients);
+    const sizes = programSizeParametersOf(program, scope.free, theorem.bounds.clients);
     const translation = await pace.run(() => new ProgramTranslation(program, sizes));
     await pace.run(() => requiredConjuncts(program).map((conjunct) => translation.hypothesis(conjunct)));
     this.vacuous.push(

@@ -1,12 +1,15 @@
 /** The stage of a program's proof that runs it at random: at the size of its search, and at others. */
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { Random } from "../../../base/random.ts";
-import { type ProgramSizes, programWithConstants } from "../../../systems/language/abstraction/sizes.ts";
+import {
+  type ProgramSizeParameters,
+  programWithConstants,
+} from "../../../systems/language/abstraction/sizes.ts";
 import { stepKeyOf } from "../../../systems/language/abstraction/steps.ts";
 import { spendOneWorkStep } from "../logic/work.ts";
 import type { InterruptibleRunner } from "../stages/pace.ts";
 import { InterpreterComparison } from "./comparison.ts";
-import { type FailingRun, runUpToMistake } from "./failing-run.ts";
+import { type FailingRun, runPrefixToFirstFailure } from "./failing-run.ts";
 import type { ProgramTranslation } from "./formulas/translation.ts";
 import { InvariantGuesser } from "./guesses/guesses.ts";
 import { type RandomProgramRun, RandomRunGenerator } from "./random-runs.ts";
@@ -26,14 +29,14 @@ export class ProgramSampler {
   readonly guesser: InvariantGuesser;
   readonly comparison: InterpreterComparison;
   readonly #translation: ProgramTranslation;
-  readonly #sizes: ProgramSizes;
+  readonly #sizes: ProgramSizeParameters;
   readonly #random: Random;
   readonly #runs = new Map<string, RandomRunGenerator>();
   readonly #compared = new Map<string, number>();
   /** The sizes that have been tried. */
   readonly tried = new Set<string>();
 
-  constructor(translation: ProgramTranslation, sizes: ProgramSizes, seed: number) {
+  constructor(translation: ProgramTranslation, sizes: ProgramSizeParameters, seed: number) {
     this.#translation = translation;
     this.#sizes = sizes;
     this.#random = new Random(seed);
@@ -67,7 +70,7 @@ export class ProgramSampler {
         ),
     );
     const run = runs.run(clients, LENGTH.client * clients + LENGTH.place * program.places.length);
-    const failing = runUpToMistake(run.first, run.steps);
+    const failing = runPrefixToFirstFailure(run.first, run.steps);
     this.#compare(
       failing ? { ...run, steps: failing.steps, refused: [] } : run,
       `${clients} ${[...constants]}`,

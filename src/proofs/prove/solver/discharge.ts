@@ -17,7 +17,7 @@ export interface ProofAttempt {
 type Goal = Pick<Obligation, "name" | "claim" | "goal" | "premise" | "hypotheses">;
 
 /** Tries the first strategies on the whole goal, and then all on each of its parts. */
-export async function discharge(
+export async function dischargeObligation(
   obligation: Goal,
   strategies: readonly SolverStrategy[],
   queries: SolverQueryRunner,

@@ -3,7 +3,7 @@
  * is sound: it only leaves hypotheses out, or steers the search.
  */
 
-import { SET_FACT_LEVELS } from "../logic/sizes.ts";
+import { CARDINALITY_FACT_LEVELS } from "../logic/sizes.ts";
 import { subterms } from "../logic/term.ts";
 import type { Hypothesis } from "../system/obligations.ts";
 import type { SolverEffort } from "./queries.ts";
@@ -60,7 +60,7 @@ export const WHOLE_GOAL_STRATEGIES: readonly SolverStrategy[] = [
   {
     name: "no quorums",
     steps: 3 * FEW,
-    level: SET_FACT_LEVELS.counts,
+    level: CARDINALITY_FACT_LEVELS.counts,
     options: depth(5),
     uses: withoutQuorums,
   },
@@ -76,8 +76,8 @@ export const QUICK_STRATEGIES: readonly SolverStrategy[] = [
   { name: "marks", steps: 3 * FEW, marks: "constants", options: depth(7), uses: withoutTree },
   { name: "no tree", steps: 3 * FEW, options: depth(3), uses: withoutTree },
   { name: "no quorums, deep", steps: FEW, options: OTHER_ARITHMETIC, uses: withoutQuorums },
-  { name: "counts", steps: FEW, level: SET_FACT_LEVELS.counts, options: depth(7) },
-  { name: "models", steps: FEW, level: SET_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
+  { name: "counts", steps: FEW, level: CARDINALITY_FACT_LEVELS.counts, options: depth(7) },
+  { name: "models", steps: FEW, level: CARDINALITY_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
   // For quorums that only the conjuncts mention, as in "each decided value has one".
   { name: "sets", steps: FEW, marks: "sets", options: depth(10), uses: withoutTree },
 ];
@@ -85,14 +85,14 @@ export const QUICK_STRATEGIES: readonly SolverStrategy[] = [
 export const THOROUGH_STRATEGIES: readonly SolverStrategy[] = [
   { name: "weighted", steps: MANY, weight: 3, options: depth(9), uses: withoutTree },
   { name: "weighted, shallow", steps: MANY, weight: 5, options: depth(12) },
-  { name: "in order", steps: MANY, level: SET_FACT_LEVELS.counts, options: IN_ORDER },
+  { name: "in order", steps: MANY, level: CARDINALITY_FACT_LEVELS.counts, options: IN_ORDER },
   { name: "models, shallow", steps: MANY, options: { ...depth(5), "smt.mbqi": true }, uses: withAll },
-  { name: "overlaps", steps: MANY, level: SET_FACT_LEVELS.overlaps, options: depth(7) },
-  { name: "pairs", steps: MANY, level: SET_FACT_LEVELS.pairs, options: depth(7) },
+  { name: "overlaps", steps: MANY, level: CARDINALITY_FACT_LEVELS.overlaps, options: depth(7) },
+  { name: "pairs", steps: MANY, level: CARDINALITY_FACT_LEVELS.pairs, options: depth(7) },
   {
     name: "long",
     steps: 3 * MANY,
-    level: SET_FACT_LEVELS.counts,
+    level: CARDINALITY_FACT_LEVELS.counts,
     options: { "smt.random_seed": 1 },
     uses: withAll,
   },

@@ -7,7 +7,12 @@ import type { ModelTranslation } from "../check/translation.ts";
 import { and, not, or } from "../logic/formulas.ts";
 import { FALSE, type Term, ZERO } from "../logic/term.ts";
 import { termText } from "../logic/term-text.ts";
-import { discharge, LemmaProver, type ProofAttempt, solverAssertionsForGoal } from "../solver/discharge.ts";
+import {
+  dischargeObligation,
+  LemmaProver,
+  type ProofAttempt,
+  solverAssertionsForGoal,
+} from "../solver/discharge.ts";
 import type { SolverQueryRunner } from "../solver/queries.ts";
 import { PLAIN_STRATEGY, QUICK_STRATEGIES, type SolverStrategy } from "../solver/strategies.ts";
 import type { StateLayoutNode } from "../state/layout.ts";
@@ -44,7 +49,7 @@ export interface ProofContext extends ProofRequest {
 export function translateModelForProof(
   model: Model,
   { scope, overridden }: ProofRequest,
-): Pick<AllSizesTranslation, "system" | "obligations" | "actions"> {
+): Pick<ParameterizedModelTranslation, "system" | "obligations" | "actions"> {
   const system = new SymbolicSystem(model, { fixed: scope.fixed });
   for (const fault of system.names("faults"))
     if (![...scope.faults, ...overridden].includes(fault) && system.budgetOf(fault) !== ZERO)
@@ -59,7 +64,7 @@ export function translateModelForProof(
   return { system, obligations, actions };
 }
 
-export class AllSizesTranslation implements ModelTranslation {
+export class ParameterizedModelTranslation implements ModelTranslation {
   readonly system: SymbolicSystem;
   readonly obligations: ObligationGenerator;
   readonly scope: ProofScope;
@@ -138,7 +143,7 @@ export class AllSizesTranslation implements ModelTranslation {
   async tryOpen(strategies: readonly SolverStrategy[], onOpen?: (name: string) => void): Promise<void> {
     await Promise.all(
       this.open.map(async (one) => {
-        const attempt = await discharge(one, strategies, this.#queries);
+        const attempt = await dischargeObligation(one, strategies, this.#queries);
         this.attempts.set(one, attempt);
         if (!attempt.isProved) onOpen?.(one.name);
       }),
@@ -186,7 +191,7 @@ export class AllSizesTranslation implements ModelTranslation {
     for (const hazard of obligation.hazards) getOrCreate(byMessage, hazard.message, () => []).push(hazard);
     const isOpen = async (hazards: readonly ExecutionHazard[]): Promise<boolean> =>
       !(
-        await discharge(
+        await dischargeObligation(
           { ...obligation, name: "", goal: noHazardGoal(hazards) },
           QUICK_STRATEGIES,
           this.#queries,

@@ -11,11 +11,11 @@ import type { TranslationCheck } from "../check/translation-check.ts";
 import type { StepSample, TranslationTrialAtSize } from "../check/trial.ts";
 import { and, atMost, or } from "../logic/formulas.ts";
 import { freeVariablesToConstants, skolemize } from "../logic/goals.ts";
-import { SET_FACT_LEVELS } from "../logic/sizes.ts";
+import { CARDINALITY_FACT_LEVELS } from "../logic/sizes.ts";
 import { literal, type Term } from "../logic/term.ts";
 import { matchesConcreteValue } from "../values/concrete.ts";
 import { messageWithLocation } from "../values/execution.ts";
-import type { AllSizesTranslation, ProofContext } from "./all-sizes.ts";
+import type { ParameterizedModelTranslation, ProofContext } from "./all-sizes.ts";
 import type { BranchCoverageWitness, SmallInstanceInduction } from "./small-size.ts";
 
 /** The solver's steps to find a size, and a state there. */
@@ -32,15 +32,15 @@ export type SmallInstanceRunner = <T>(
   use: (size: SmallInstanceInduction) => Promise<T>,
 ) => Promise<T | undefined>;
 
-export class MissedBranchSearch {
+export class UncoveredBranchSearch {
   readonly #check: TranslationCheck;
-  readonly #all: AllSizesTranslation;
+  readonly #all: ParameterizedModelTranslation;
   readonly #setting: ProofContext;
   readonly #at: SmallInstanceRunner;
 
   constructor(
     check: TranslationCheck,
-    all: AllSizesTranslation,
+    all: ParameterizedModelTranslation,
     setting: ProofContext,
     at: SmallInstanceRunner,
   ) {
@@ -139,7 +139,7 @@ export class MissedBranchSearch {
         skolemize(or(...visits.map(({ when }) => freeVariablesToConstants(when)))),
         ...conditions,
       ],
-      { steps: STEPS.size, level: SET_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
+      { steps: STEPS.size, level: CARDINALITY_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
       scope.free.map((name) => system.bounds.get(name)!),
     );
   }

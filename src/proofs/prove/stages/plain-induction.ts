@@ -11,7 +11,7 @@ import {
 import { abstractViewAsJson, type SafetyProperty } from "../../../modelling/model/property.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { violationReasonAt } from "../../../modelling/model/violation.ts";
-import { fieldLine, printedFields } from "../../../modelling/schema/fields.ts";
+import { formatPrintedField, printedFields } from "../../../modelling/schema/fields.ts";
 import type { AdoView } from "../../../specifications/refine/ado-view.ts";
 import { explainViolation } from "../../../specifications/refine/explain-violation.ts";
 import { adoOptionsOf } from "../../../specifications/refine/refines-ado.ts";
@@ -27,7 +27,7 @@ import {
 } from "../ado/rules.ts";
 import { ConcreteStepRunner } from "../check/plain-steps.ts";
 import { runWithinWorkBudget, spendOneWorkStep } from "../logic/work.ts";
-import { exceedsCapacity, isOverflow } from "../system/overflows.ts";
+import { exceedsCapacity, isStateValueOutOfRangeError } from "../system/overflows.ts";
 import { shrinkState } from "./shrink.ts";
 
 type Test = readonly [name: string, property: SafetyProperty<unknown>];
@@ -124,7 +124,7 @@ export class ConcreteInductionCheck {
     const obligation = found.step ? `${action} keeps ${found.test[0]}` : `${action} runs without an error`;
     const { trace, ...rest } = this.#described(least, again(least)!, obligation);
     const [own, initial] = [least, this.#instance.root.initial].map((one) =>
-      printedFields(this.#instance.root, one).map(fieldLine),
+      printedFields(this.#instance.root, one).map(formatPrintedField),
     );
     const chosen = own!.filter((line, i) => line !== initial![i]);
     return { ...rest, trace: { ...trace, first: { ...trace.first, chosen, isAssumed: true } } };
@@ -132,7 +132,7 @@ export class ConcreteInductionCheck {
 
   readonly #isLeftOut = (error: unknown): boolean =>
     exceedsCapacity(this.#unlimited, error) ||
-    (this.#assumesInRange && isOverflow(this.#instance.root, error));
+    (this.#assumesInRange && isStateValueOutOfRangeError(this.#instance.root, error));
 
   #transition(action: string): Transition {
     return this.#instance.transitions.find(({ name }) => name === action)!;
@@ -166,7 +166,7 @@ export class ConcreteInductionCheck {
       return {
         test: TRIVIAL_PROPERTY as Test,
         why: error.message,
-        isOverflow: isOverflow(this.#instance.root, error.cause),
+        isOverflow: isStateValueOutOfRangeError(this.#instance.root, error.cause),
       };
     }
   }

@@ -15,7 +15,7 @@ export function proofScopeOfModel(
 ): ProofScope {
   const { model, bounds, budgets, conjuncts } = instance;
   const free = Object.keys(bounds).filter(
-    (name) => !Object.hasOwn(given, name) && isFreeBound(instance, name),
+    (name) => !Object.hasOwn(given, name) && isSystemSizeBound(instance, name),
   );
   const stayedFixed = Object.keys(bounds).filter((name) => {
     const { min, max, isFree } = model.bounds[name]!;
@@ -66,7 +66,7 @@ export function proofScopeOfProgram(
 }
 
 /** Whether a bound is a size of the system, and does not select a variant. */
-export const isFreeBound = (instance: Instance, name: string): boolean =>
+export const isSystemSizeBound = (instance: Instance, name: string): boolean =>
   instance.model.bounds[name]!.isFree ?? isSize(instance, name);
 
 /** Larger values than this far above the default are not tried. */

@@ -2,14 +2,14 @@
 
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
-import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
+import { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
 import { tryConvertToState } from "./plain-state.ts";
 
 /** A state that passes `test`, as `state` does, and in which no single part can be simpler. */
 export function shrinkState(
-  root: RecordPlace<object, unknown>,
+  root: MutableRecordType<object, unknown>,
   state: object,
   test: (state: object) => boolean,
 ): object {
@@ -31,13 +31,13 @@ export function shrinkState(
 function* simpler(type: AnySchemaType, value: unknown): Generator<unknown> {
   if (hasSameJsonText(value, type.initial)) return;
   yield type.initial;
-  if (type instanceof RecordPlace) {
+  if (type instanceof MutableRecordType) {
     const record = value as { readonly [name: string]: unknown };
     for (const [name, field] of type.fields)
       for (const one of simpler(field, record[name])) yield { ...record, [name]: one };
-  } else if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace) {
+  } else if (type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType) {
     const items = value as unknown[];
-    const element = type instanceof NestedArrayPlace ? type.row : type.item;
+    const element = type instanceof MutableNestedArrayType ? type.row : type.item;
     for (const [i, item] of items.entries())
       for (const one of simpler(element, item)) yield items.with(i, one);
   } else yield* smaller(value);

@@ -305,7 +305,7 @@ export function* smallInstancesToTry(
   const all =
     reach === "near"
       ? [bounds, ...each(1), ...each(-1), ...each(-Infinity)]
-      : [...(free.length > 1 ? [moved(free, 1)] : []), ...LARGER_INSTANCE_OFFSETS.flatMap(each)];
+      : [...(free.length > 1 ? [moved(free, 1)] : []), ...LARGER_INSTANCE_BOUND_INCREMENTS.flatMap(each)];
   for (const other of distinctByJson(all)) {
     try {
       yield hasSameJsonText(other, bounds) ? instance : instantiateUnpacked(model, other, budgets);
@@ -316,4 +316,4 @@ export function* smallInstancesToTry(
 }
 
 /** By how much each bound is raised for the far sizes of {@link smallInstancesToTry}. */
-export const LARGER_INSTANCE_OFFSETS = [2, 3, 4, 5, 6];
+export const LARGER_INSTANCE_BOUND_INCREMENTS = [2, 3, 4, 5, 6];

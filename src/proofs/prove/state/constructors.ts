@@ -1,12 +1,12 @@
 /** The functions that declare types, for symbolic arguments; and the symbolic forms of types that were declared before a proof. */
 
-import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
+import { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { ListPlace } from "../../../modelling/schema/types/list.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { MutableListType } from "../../../modelling/schema/types/list.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType, VariantType } from "../../../modelling/schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import {
   EnumerationType,
@@ -15,15 +15,15 @@ import {
   OptionType,
   RangeType,
   SequenceType,
-  Volatile,
+  VolatileFieldMarker,
 } from "../../../modelling/schema/types/values.ts";
 import { InternedWideType } from "../../../modelling/schema/types/wide.ts";
 import { readNamedMember } from "../code/members.ts";
 import { maxTerm, not } from "../logic/formulas.ts";
 import { minus, plusConstant, quotient } from "../logic/sums.ts";
 import { literal, Term, ZERO } from "../logic/term.ts";
-import { type BuiltInEntries, builtInDeclarations } from "../values/built-in.ts";
-import { noteHazard, noteWorkSize, refuseToProve } from "../values/execution.ts";
+import { type BuiltInFunctionDefinitions, builtInDeclarations } from "../values/built-in.ts";
+import { noteHazard, noteWorkSizeWatchpoint, refuseToProve } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { INFINITY, isAtMost, minOfNumbers, numberValue } from "../values/numbers.ts";
 import { SymbolicRecord } from "../values/record.ts";
@@ -78,8 +78,8 @@ function indexOf(value: Value): IndexRange {
   const index =
     (form.kind === "value" && form.index) ||
     refuseToProve("an index is a number of elements, nodes or a range");
-  noteWorkSize(index.span.high);
-  noteWorkSize(minus(index.span.high, index.span.low), MAX_INDICES);
+  noteWorkSizeWatchpoint(index.span.high);
+  noteWorkSizeWatchpoint(minus(index.span.high, index.span.low), MAX_INDICES);
   return index;
 }
 
@@ -97,7 +97,7 @@ const option = (some: Value): SymbolicType =>
   symbolicTypeOfScalar(unionScalarType([nullScalarType, requireHistoryFreeType(some).scalar]));
 
 function sequence(item: Value, most: Value): SymbolicType {
-  if (most instanceof Term) noteWorkSize(most);
+  if (most instanceof Term) noteWorkSizeWatchpoint(most);
   return symbolicTypeOfScalar(sequenceScalarType(requireHistoryFreeType(item).scalar, asCapacity(most)));
 }
 
@@ -105,7 +105,7 @@ function subset(of: Value, least: Value, most: Value): SymbolicType {
   const { form, scalar } = requireHistoryFreeType(of);
   const size =
     form.kind === "value" ? integerTermOf(readNamedMember(of, "size")) : allValuesOfType(scalar).length;
-  noteWorkSize(size, MAX_INDICES);
+  noteWorkSizeWatchpoint(size, MAX_INDICES);
   noteHazard(
     "throws",
     not(isAtMost(maxTerm(integerTermOf(least), ZERO), minOfNumbers(most, size))),
@@ -145,7 +145,7 @@ const oneOf = (names: SymbolicArray): SymbolicType => symbolicTypeOfScalar(enumS
 const mailboxes = (types: Value, options: (tag: string) => Parameters<typeof mailbox>[2]): SymbolicType =>
   recordType(symbolicRecordEntries(types).map(([tag, fields]) => [tag, mailbox(tag, fields, options(tag))]));
 
-const TYPES: BuiltInEntries = {
+const TYPES: BuiltInFunctionDefinitions = {
   range: ["number number ...ignored", (low, high) => rangeType(integerTermOf(low), integerTermOf(high))],
   node: ["number ...ignored", (count) => rangeType(ZERO, plusConstant(integerTermOf(count), -1), true)],
   oneOf: ["...text", oneOf],
@@ -236,21 +236,21 @@ function typeOfClass(real: object, inner: (real: unknown) => Value): Value {
     return symbolicTypeOfScalar(
       unionScalarType([...real.variants.values()].map(({ record }) => scalarOf(record))),
     );
-  if (real instanceof Volatile)
+  if (real instanceof VolatileFieldMarker)
     return new SymbolicType({ kind: "volatile", type: requireHistoryFreeType(inner(real.type)) });
-  if (real instanceof RecordPlace && real.keys.length < real.names.length)
+  if (real instanceof MutableRecordType && real.keys.length < real.names.length)
     return refuseToProve(MISPLACED_HISTORY_MESSAGE);
-  if (real instanceof RecordPlace)
+  if (real instanceof MutableRecordType)
     return recordType(
       real.fields.map(([name, type]) => [
         name,
-        inner(real.isVolatileField(name) ? new Volatile(type) : type),
+        inner(real.isVolatileField(name) ? new VolatileFieldMarker(type) : type),
       ]),
     );
-  if (real instanceof ScalarArrayPlace) return array(inner(real.index), inner(real.item));
-  if (real instanceof NestedArrayPlace) return array(inner(real.index), inner(real.row));
-  if (real instanceof ListPlace) return list(scalarOf(real.item), literal(Math.floor(real.max)));
-  if (!(real instanceof SetPlace)) return undefined;
+  if (real instanceof MutableScalarArrayType) return array(inner(real.index), inner(real.item));
+  if (real instanceof MutableNestedArrayType) return array(inner(real.index), inner(real.row));
+  if (real instanceof MutableListType) return list(scalarOf(real.item), literal(Math.floor(real.max)));
+  if (!(real instanceof MutableSetType)) return undefined;
   const item = real.item instanceof InternedWideType ? real.item.of : real.item;
   const capacity = real.isBag || real.capacity < item.size ? numberValue(real.capacity) : undefined;
   const fields = item instanceof RecordValueType ? scalarsOf(item) : undefined;

@@ -19,8 +19,8 @@ import { refuseOpaqueObjectAsRecord } from "../values/shapes.ts";
 import {
   integerTermOf,
   mapUnionCases,
+  resolveDraftsToValues,
   runBothBranches,
-  snapshotDrafts,
   UNREACHABLE_VALUE,
   type Value,
   valueEqualsTerm,
@@ -30,7 +30,7 @@ import type { StateLayoutNode } from "./layout.ts";
 import { type SymbolicScalarType, typeCheckedTermsOf } from "./scalars.ts";
 import { SymbolicSetDraft } from "./set-draft.ts";
 import type { SymbolicStore } from "./store.ts";
-import type { TypeStructure } from "./types.ts";
+import type { SymbolicTypeStructure } from "./types.ts";
 
 /** What a body gets for the whole state. */
 export const symbolicDraftOf = (root: StateLayoutNode, store: SymbolicStore): SymbolicDraft =>
@@ -59,7 +59,7 @@ function fill(position: StateLocation, contents: Value): void {
 
 function replace(position: StateLocation, value: Value): void {
   const { part, store, keys } = position;
-  const contents = snapshotDrafts(value);
+  const contents = resolveDraftsToValues(value);
   fill(position, contents);
   if (part.type.form.kind === "value") return;
   const [generation] = store.read(part.generation, keys);
@@ -117,7 +117,7 @@ class RecordDraft extends SymbolicDraft {
   }
 
   override contents(): SymbolicRecord {
-    return new SymbolicRecord(this.entries().map(([name, value]) => [name, snapshotDrafts(value)]));
+    return new SymbolicRecord(this.entries().map(([name, value]) => [name, resolveDraftsToValues(value)]));
   }
 
   fill(contents: Value): void {
@@ -136,8 +136,8 @@ class RecordDraft extends SymbolicDraft {
 }
 
 class ArrayDraft extends SymbolicDraft {
-  get #form(): TypeStructure & { kind: "array" } {
-    return this.position.part.type.form as TypeStructure & { kind: "array" };
+  get #form(): SymbolicTypeStructure & { kind: "array" } {
+    return this.position.part.type.form as SymbolicTypeStructure & { kind: "array" };
   }
 
   /** A real array has no negative indices. */
@@ -239,7 +239,7 @@ const OF_CELLS = builtInMethods("an array of values", instanceReceiverGuard(Arra
 
 class ListDraft extends SymbolicDraft {
   get #scalar(): SymbolicScalarType {
-    return (this.position.part.type.form as TypeStructure & { kind: "list" }).scalar;
+    return (this.position.part.type.form as SymbolicTypeStructure & { kind: "list" }).scalar;
   }
 
   values(): SymbolicArray {

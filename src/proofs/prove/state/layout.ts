@@ -1,14 +1,14 @@
 /** Lays out the type of a state as leaves, and gives them the symbols of an arbitrary state of that type. */
 
 import { and, atMost, implies, ite, lexicographicallyLess, or, tuplesEqual } from "../logic/formulas.ts";
-import { forall, substitution } from "../logic/quantifiers.ts";
+import { forall, makeSubstitution } from "../logic/quantifiers.ts";
 import { plus } from "../logic/sums.ts";
 import { FALSE, FunctionSymbol, freshVariable, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
 import { symbolicExecution } from "../values/execution.ts";
 import { integerSpanSegments } from "../values/segment.ts";
 import { declareSymbolsForType, type TermTuple } from "./scalars.ts";
 import type { StateLeaf } from "./store.ts";
-import type { IndexRange, SymbolicType, TypeStructure } from "./types.ts";
+import type { IndexRange, SymbolicType, SymbolicTypeStructure } from "./types.ts";
 
 /** A field or an element of the state. */
 export interface StateLayoutNode {
@@ -90,7 +90,7 @@ function stateEverywhere({ indices, keys }: Site, terms: TermTuple, fact: Term, 
   ) {
     for (const [i, { span }] of indices.entries())
       all = and(
-        ...integerSpanSegments(span).map(({ item }) => substitution([keys[i]!], [item as Term])(all)),
+        ...integerSpanSegments(span).map(({ item }) => makeSubstitution([keys[i]!], [item as Term])(all)),
       );
     all = forall(more, all);
   } else
@@ -107,7 +107,7 @@ const MAX_LISTED = { finite: 32, otherwise: 12 };
 
 /** The possible elements of a set, if they are few. */
 function listedElements(
-  { scalar: { few }, isBag, capacity }: TypeStructure & { kind: "set" },
+  { scalar: { few }, isBag, capacity }: SymbolicTypeStructure & { kind: "set" },
   { hasFlags }: SetRoom,
 ): readonly TermTuple[] | undefined {
   const most = MAX_LISTED[symbolicExecution.isFinite ? "finite" : "otherwise"];
@@ -117,7 +117,7 @@ function listedElements(
 
 function layOutSet(
   site: Site,
-  form: TypeStructure & { kind: "set" },
+  form: SymbolicTypeStructure & { kind: "set" },
   room: SetRoom,
 ): Pick<StateLayoutNode, "leaf" | "slots" | "listed"> {
   const { scalar, isBag, capacity } = form;
@@ -147,7 +147,7 @@ function layOutSet(
 /** For each slot, whether it is used, and the terms of its element. Used slots come first, in the order of their elements. */
 function slotsFor(
   site: Site,
-  { scalar, isBag }: TypeStructure & { kind: "set" },
+  { scalar, isBag }: SymbolicTypeStructure & { kind: "set" },
   count: number,
 ): TermTuple[] {
   const name = nameOf(site.path);

@@ -41,7 +41,7 @@ import {
   type TermTupleShape,
   UnionShape,
 } from "../values/shapes.ts";
-import { firstMatchingValue, integerTermOf, snapshotDrafts, type Value } from "../values/value.ts";
+import { firstMatchingValue, integerTermOf, resolveDraftsToValues, type Value } from "../values/value.ts";
 
 export type TermTuple = readonly Term[];
 
@@ -152,11 +152,11 @@ function rankAmong(names: readonly Term[], name: Term): Term {
 }
 
 /** The columns of a part that a value may lack. */
-export const optionalColumnsOf = ({ shape, columns }: SymbolicScalarType): ScalarTermDomain[] =>
+export const optionalTermDomainsOf = ({ shape, columns }: SymbolicScalarType): ScalarTermDomain[] =>
   columns.map(({ values }, i) => ({ values: values && [...values, defaultTermOfSort(shape.sorts[i]!)] }));
 
 /** Whether the terms of a part are a value of its type if the part is there, and the defaults if it is not. */
-export const allowsOrLacks = (
+export const isWellTypedOrAbsent = (
   part: SymbolicScalarType,
   { when, terms }: { when: Term; terms: TermTuple },
 ): Term => ite(when, part.allows(terms), tuplesEqual(terms, part.shape.sorts.map(defaultTermOfSort)));
@@ -173,7 +173,7 @@ export function unionScalarType(options: readonly SymbolicScalarType[]): Symboli
     count: () => plus(...options.map((one) => one.count())),
     columns: [
       ...options.slice(1).flatMap(() => booleanScalarType.columns),
-      ...options.flatMap(optionalColumnsOf),
+      ...options.flatMap(optionalTermDomainsOf),
     ],
     initial: () => chosen(0, options[0]!.initial()),
     allows: (terms) =>
@@ -181,7 +181,7 @@ export function unionScalarType(options: readonly SymbolicScalarType[]): Symboli
         ...shape
           .parts(terms)
           .map((part, i) =>
-            and(i === 0 ? TRUE : equals(part.flag, part.when), allowsOrLacks(options[i]!, part)),
+            and(i === 0 ? TRUE : equals(part.flag, part.when), isWellTypedOrAbsent(options[i]!, part)),
           ),
       ),
     isFull: (terms) => or(...shape.parts(terms).map((part, i) => options[i]!.isFull(part.terms))),
@@ -269,7 +269,7 @@ export function typeCheckedTermsOf(
   path: string,
   { isSought = false } = {},
 ): TermTuple {
-  const value = snapshotDrafts(given);
+  const value = resolveDraftsToValues(given);
   const terms = scalar.shape.flatten(value);
   const isFull = scalar.isFull(terms);
   noteHazard("room", isFull, `${path} has no room for another item`);

@@ -10,9 +10,14 @@ import { freshVariable, literal, Term, TRUE, ZERO } from "../logic/term.ts";
 import { symbolicExecution } from "../values/execution.ts";
 import { uninterpretedRankFunction } from "../values/positions.ts";
 import { defaultTermOfSort, SequenceShape } from "../values/shapes.ts";
-import { ShortArrayShape } from "../values/short-array-shape.ts";
+import { BoundedLengthArrayShape } from "../values/short-array-shape.ts";
 import type { Value } from "../values/value.ts";
-import { allowsOrLacks, optionalColumnsOf, type SymbolicScalarType, type TermTuple } from "./scalars.ts";
+import {
+  isWellTypedOrAbsent,
+  optionalTermDomainsOf,
+  type SymbolicScalarType,
+  type TermTuple,
+} from "./scalars.ts";
 
 /** At a small size, no sequence is longer than this. */
 const MAX_ITEMS = 8;
@@ -28,19 +33,19 @@ export function sequenceScalarType(item: SymbolicScalarType, most: Value): Symbo
   };
   if (symbolicExecution.isFinite) {
     const length = Math.min(room ?? Infinity, MAX_ITEMS);
-    const shape = new ShortArrayShape(item.shape, length);
+    const shape = new BoundedLengthArrayShape(item.shape, length);
     return {
       ...common,
       shape,
       columns: [
         { values: integerLiteralsBetween(0, length) },
-        ...Array.from({ length }, () => optionalColumnsOf(item)).flat(),
+        ...Array.from({ length }, () => optionalTermDomainsOf(item)).flat(),
       ],
       initial: () => shape.sorts.map(defaultTermOfSort),
       allows: (terms) =>
         and(
           isInSpan(terms[0]!, { low: ZERO, high: literal(length + 1) }),
-          ...shape.parts(terms).map((part) => allowsOrLacks(item, part)),
+          ...shape.parts(terms).map((part) => isWellTypedOrAbsent(item, part)),
         ),
       isFull: (terms) =>
         or(

@@ -3,14 +3,14 @@
 import { everyInArray, filterArray, findInArray, someInArray } from "../code/array-methods.ts";
 import { symbolicItemsOf } from "../code/lists.ts";
 import { and, atMost, equals, ite, lessThan, not, tuplesEqual } from "../logic/formulas.ts";
-import { substitution } from "../logic/quantifiers.ts";
+import { makeSubstitution } from "../logic/quantifiers.ts";
 import { isInSpan } from "../logic/sizes.ts";
 import { plus, plusConstant } from "../logic/sums.ts";
 import { FALSE, freshVariable, literal, ONE, Term, TRUE, ZERO } from "../logic/term.ts";
 import { iterateSymbolicArray } from "../loops/iterate.ts";
 import { NO_EXIT } from "../loops/pass.ts";
 import {
-  type BuiltInEntries,
+  type BuiltInFunctionDefinitions,
   builtInMethods,
   instanceReceiverGuard,
   lookUpBuiltIn,
@@ -24,19 +24,19 @@ import { SymbolicRecord } from "../values/record.ts";
 import { type ArraySegment, dropDeterminedBinders, singleItemSegment } from "../values/segment.ts";
 import {
   mapUnionCases,
-  mergeValues,
-  snapshotDrafts,
+  mergeValuesByCondition,
+  resolveDraftsToValues,
   unionCasesOf,
   type Value,
   valueEqualsTerm,
 } from "../values/value.ts";
 import { SymbolicDraft } from "./draft.ts";
 import { segmentOfMatchingValues, type TermTuple, typeCheckedTermsOf } from "./scalars.ts";
-import type { TypeStructure } from "./types.ts";
+import type { SymbolicTypeStructure } from "./types.ts";
 
 export class SymbolicSetDraft extends SymbolicDraft {
-  get #form(): TypeStructure & { kind: "set" } {
-    return this.position.part.type.form as TypeStructure & { kind: "set" };
+  get #form(): SymbolicTypeStructure & { kind: "set" } {
+    return this.position.part.type.form as SymbolicTypeStructure & { kind: "set" };
   }
 
   #has(element: TermTuple): Term {
@@ -56,7 +56,7 @@ export class SymbolicSetDraft extends SymbolicDraft {
   elements(test: (element: TermTuple) => Term = () => TRUE): SymbolicArray {
     const { scalar, isBag } = this.#form;
     const { part, store, keys } = this.position;
-    const slots = part.slots?.map((slot) => slot.map(substitution(part.keys, keys)));
+    const slots = part.slots?.map((slot) => slot.map(makeSubstitution(part.keys, keys)));
     const candidates = slots ? [...slots, ...(store.added.get(part.leaf) ?? [])] : part.listed;
     if (candidates === undefined) {
       const all = segmentOfMatchingValues(scalar, (element) => and(this.#has(element), test(element)));
@@ -172,7 +172,7 @@ export class SymbolicSetDraft extends SymbolicDraft {
       and(...sought.flatMap((term, i) => (term ? [equals(element[i]!, term)] : []))),
     );
     const first = iterateSymbolicArray(fitting, (item) => ({ when: TRUE, value: item }));
-    return mergeValues(first.when, first.value, undefined);
+    return mergeValuesByCondition(first.when, first.value, undefined);
   }
 
   override read(key: Term): Value {
@@ -195,7 +195,7 @@ const asking =
     );
   };
 
-const COMMON: BuiltInEntries<[SymbolicSetDraft]> = {
+const COMMON: BuiltInFunctionDefinitions<[SymbolicSetDraft]> = {
   values: ["", (set) => set.elements()],
   has: ["element", (set, value) => set.has(value)],
   some: ["callback", asking(someInArray)],
@@ -222,5 +222,5 @@ const OF_BAGS = builtInMethods("a bag", instanceReceiverGuard(SymbolicSetDraft),
 function patternOf(given: Value): Value {
   if (unionCasesOf(given).some(({ value }) => value instanceof SymbolicDraft && value.isWholeState))
     refuseToProve("a proof cannot take the whole state as a pattern: write match({ ...s })");
-  return snapshotDrafts(given);
+  return resolveDraftsToValues(given);
 }

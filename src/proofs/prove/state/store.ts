@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { and, ite, or, simplifyGiven, tuplesEqual } from "../logic/formulas.ts";
-import { type Substitution, substitution } from "../logic/quantifiers.ts";
+import { makeSubstitution, type Substitution } from "../logic/quantifiers.ts";
 import { FALSE, type Term, TRUE } from "../logic/term.ts";
 import {
   type CodeLocation,
@@ -12,10 +12,10 @@ import {
   symbolicExecution,
 } from "../values/execution.ts";
 import {
-  type KeyedStateTerms,
   LoopEffectJournal,
   MutableCell,
   type PromotableLocation,
+  type SymbolicStateTable,
 } from "../values/journal.ts";
 import type { TermTuple } from "./scalars.ts";
 
@@ -42,7 +42,7 @@ export class SymbolicStore {
   readonly #start: (leaf: StateLeaf) => TermTuple;
   readonly #changed: Map<StateLeaf, TermTuple>;
   readonly #used = new Set<StateLeaf>();
-  readonly #tables = new Map<StateLeaf, KeyedStateTerms>();
+  readonly #tables = new Map<StateLeaf, SymbolicStateTable>();
   #held: readonly Held[] = [];
   /** What was added to each set, anywhere. */
   readonly added: Map<StateLeaf, readonly TermTuple[]>;
@@ -101,7 +101,7 @@ export class SymbolicStore {
             term,
           ),
         ),
-      this.terms(leaf).map(substitution(leaf.keys, keys)),
+      this.terms(leaf).map(makeSubstitution(leaf.keys, keys)),
     );
   }
 
@@ -142,7 +142,7 @@ export class SymbolicStore {
     return result;
   }
 
-  #tableOf(leaf: StateLeaf): KeyedStateTerms {
+  #tableOf(leaf: StateLeaf): SymbolicStateTable {
     return getOrCreate(this.#tables, leaf, () => ({
       keys: leaf.keys,
       terms: () => this.terms(leaf),

@@ -8,8 +8,8 @@ import {
   type IntegerSpan,
   isSetMember,
   isSubsetOfSpan,
+  setCardinality,
   setComprehension,
-  setSize,
   spanLength,
 } from "../logic/sizes.ts";
 import { dependsOnState } from "../logic/smt-lib.ts";
@@ -29,7 +29,7 @@ import { refuseToProve } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { isAtMost } from "../values/numbers.ts";
 import { uninterpretedRankFunction } from "../values/positions.ts";
-import { segmentOverSpan, singleItemSegment } from "../values/segment.ts";
+import { arraySegmentOverSpan, singleItemSegment } from "../values/segment.ts";
 import { allItemsSatisfy, TermTupleShape } from "../values/shapes.ts";
 import type { NonUnionValue, Value } from "../values/value.ts";
 import { allValuesOfType, booleanScalarType, type SymbolicScalarType, type TermTuple } from "./scalars.ts";
@@ -49,7 +49,7 @@ export function subsetScalarType(of: SymbolicScalarType, least: Term, most: Valu
     refuseToProve("a proof cannot follow the subsets of a type that changes in a loop: count with filter");
   const shape = flags ? new FlagsShape(of, flags) : new SetShape(of, span!);
   const count = (terms: TermTuple): Term =>
-    flags ? plus(...terms.map((flag) => ite(flag, ONE, ZERO))) : setSize(terms[0]!);
+    flags ? plus(...terms.map((flag) => ite(flag, ONE, ZERO))) : setCardinality(terms[0]!);
   const allows = (terms: TermTuple): Term =>
     and(
       flags ? TRUE : isSubsetOfSpan(terms[0]!, span!),
@@ -168,7 +168,7 @@ class SetShape extends SubsetShape {
   }
 
   inflate([whole]: TermTuple): SymbolicArray {
-    const all = segmentOverSpan(this.#span, (element) => element, this.of.columns[0]!.isNode);
+    const all = arraySegmentOverSpan(this.#span, (element) => element, this.of.columns[0]!.isNode);
     return new SymbolicArray([{ ...all, guard: isSetMember(all.item as Term, whole!), whole }], true);
   }
 

@@ -3,11 +3,11 @@ import type { IntegerSpan } from "../logic/sizes.ts";
 import { minus, plusConstant } from "../logic/sums.ts";
 import type { Term } from "../logic/term.ts";
 import { builtInMethods, instanceReceiverGuard, lookUpBuiltIn } from "../values/built-in.ts";
-import { noteHazard, noteWorkSize, refuseToProve, symbolicExecution } from "../values/execution.ts";
+import { noteHazard, noteWorkSizeWatchpoint, refuseToProve, symbolicExecution } from "../values/execution.ts";
 import { UncopyableObject } from "../values/journal.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import { ANY_OPAQUE_TEXT } from "../values/texts.ts";
-import { requireConstantValue, snapshotDrafts, type Value } from "../values/value.ts";
+import { requireConstantValue, resolveDraftsToValues, type Value } from "../values/value.ts";
 import { allValuesOfType, rangeScalarType, recordScalarType, type SymbolicScalarType } from "./scalars.ts";
 
 /** The indices of an array. */
@@ -16,7 +16,7 @@ export interface IndexRange {
   readonly isNode: boolean;
 }
 
-export type TypeStructure =
+export type SymbolicTypeStructure =
   | { readonly kind: "value"; readonly scalar: SymbolicScalarType; readonly index?: IndexRange }
   | {
       readonly kind: "record";
@@ -37,12 +37,12 @@ export type TypeStructure =
 
 export class SymbolicType extends UncopyableObject {
   readonly noun = "a type";
-  readonly form: TypeStructure;
+  readonly form: SymbolicTypeStructure;
   /** The fields that `withHistory` has added, if this is the type of a whole state. */
   readonly history: readonly string[];
   #scalar: SymbolicScalarType | undefined;
 
-  constructor(form: TypeStructure, history: readonly string[] = []) {
+  constructor(form: SymbolicTypeStructure, history: readonly string[] = []) {
     super();
     this.form = form;
     this.history = history;
@@ -94,14 +94,18 @@ const METHODS = builtInMethods("a type", instanceReceiverGuard(SymbolicType), {
   values: [
     "",
     ({ scalar }) => {
-      noteWorkSize(scalar.count());
+      noteWorkSizeWatchpoint(scalar.count());
       return allValuesOfType(scalar);
     },
   ],
   print: [
     "value ...ignored",
     ({ scalar }, value) => {
-      noteHazard("limit", not(scalar.shape.fits(snapshotDrafts(value))), "this type cannot print that value");
+      noteHazard(
+        "limit",
+        not(scalar.shape.fits(resolveDraftsToValues(value))),
+        "this type cannot print that value",
+      );
       symbolicExecution.doubts.add("print");
       return ANY_OPAQUE_TEXT;
     },

@@ -2,14 +2,14 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import {
+  areAdoPullsAllowed,
+  areAdoPushesAllowed,
   areClientAnswersCorrect,
   areCommitsAdopted,
   areParentRoundsEarlier,
   areRoundsWellFormed,
   isRoundTree,
   preservesRoundHistory,
-  pullsAreAllowed,
-  pushesAreAllowed,
 } from "../ado/rules.ts";
 import { someItemPasses, symbolicItemsOf } from "../code/lists.ts";
 import { readNamedMember } from "../code/members.ts";
@@ -21,8 +21,8 @@ import { callSymbolicFunction, callSymbolicWithThis } from "../values/callable.t
 import { symbolicJsonCopy } from "../values/data.ts";
 import { jsonCopiesEqual } from "../values/equality.ts";
 import {
-  type ExecutionNotes,
   executeSymbolically,
+  type HazardsAndWatchpoints,
   noteHazard,
   refuseToProve,
   runUnderCondition,
@@ -32,7 +32,7 @@ import { SymbolicRecord } from "../values/record.ts";
 import { binderVariablesOf, integerSpanSegments, withFreshBinders } from "../values/segment.ts";
 import { requirePrintable } from "../values/texts.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   integerTermOf,
   isNullish,
   isTruthy,
@@ -42,7 +42,7 @@ import {
   type Value,
   valueEqualsTerm,
 } from "../values/value.ts";
-import type { FormulaWithExecutionNotes, SymbolicSystem } from "./symbolic-system.ts";
+import type { FormulaWithHazards, SymbolicSystem } from "./symbolic-system.ts";
 import { AdoSpecification } from "./vocabulary.ts";
 
 export interface ProofClaim {
@@ -58,14 +58,14 @@ export interface StateClaim extends ProofClaim {
   readonly kind: "conjunct" | "property" | "theorem";
   /** Whether each instance of it leads the solver to further ones. */
   readonly isCostly?: boolean;
-  of(state: SymbolicStore): FormulaWithExecutionNotes;
+  of(state: SymbolicStore): FormulaWithHazards;
 }
 
 /** A claim about every step, or about every first state if there is none `before`. */
 export interface StepClaim extends ProofClaim {
   /** If it only speaks of the state after a step, and the next step relies on that: its formula for any state. */
-  readonly ofState?: (state: SymbolicStore) => FormulaWithExecutionNotes;
-  of(before: SymbolicStore | undefined, after: SymbolicStore): FormulaWithExecutionNotes | undefined;
+  readonly ofState?: (state: SymbolicStore) => FormulaWithHazards;
+  of(before: SymbolicStore | undefined, after: SymbolicStore): FormulaWithHazards | undefined;
 }
 
 export interface SystemClaims {
@@ -134,7 +134,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<SystemC
       };
     default: {
       const specification = readNamedMember(property, "specification");
-      const views = new Map<SymbolicStore, { readonly result: Value } & ExecutionNotes>();
+      const views = new Map<SymbolicStore, { readonly result: Value } & HazardsAndWatchpoints>();
       const view = (state: SymbolicStore) =>
         getOrCreate(views, state, () =>
           executeSymbolically(system.isFinite, () =>
@@ -162,7 +162,7 @@ function claimsOfProperty(system: SymbolicSystem, name: string): Partial<SystemC
         specification instanceof AdoSpecification
           ? adoClaims(refinement, specification.options)
           : specifiedClaims(refinement, specification);
-      const ofState = (state: SymbolicStore): FormulaWithExecutionNotes => ({ ...view(state), term: TRUE });
+      const ofState = (state: SymbolicStore): FormulaWithHazards => ({ ...view(state), term: TRUE });
       const hasView: StepClaim = {
         owner: name,
         name: `${name}/view`,
@@ -179,7 +179,7 @@ interface Refinement {
   readonly name: string;
   view(state: SymbolicStore): Value;
   /** A formula that reads the views of these states. */
-  formula(states: readonly (SymbolicStore | undefined)[], code: () => Term): FormulaWithExecutionNotes;
+  formula(states: readonly (SymbolicStore | undefined)[], code: () => Term): FormulaWithHazards;
 }
 
 function adoClaims({ system, name: owner, view, formula }: Refinement, options: Value): SystemClaims {
@@ -225,8 +225,8 @@ function adoClaims({ system, name: owner, view, formula }: Refinement, options: 
         of: (before, after) => formula([after], () => isValid(before, after)),
       },
       rule("history", preservesRoundHistory),
-      rule("pull", pullsAreAllowed),
-      rule("push", pushesAreAllowed),
+      rule("pull", areAdoPullsAllowed),
+      rule("push", areAdoPushesAllowed),
     ],
     consequences: system.isFinite
       ? []
@@ -268,10 +268,10 @@ function specifiedClaims({ name: owner, view, formula }: Refinement, specificati
     const isExplained = (explanation: Value): Term => {
       const [events, why] = [readNamedMember(explanation, "events"), readNamedMember(explanation, "why")];
       const isText = (value: Value): Term =>
-        activeCaseSatisfies(value, (one) => literal(javaScriptTypeOf(one) === "string"));
+        activeUnionCaseSatisfies(value, (one) => literal(javaScriptTypeOf(one) === "string"));
       requirePrintable(events);
-      const hasEvents = activeCaseSatisfies(events, (one) => literal(one instanceof SymbolicArray));
-      const hasStrayText = activeCaseSatisfies(explanation, (one) => {
+      const hasEvents = activeUnionCaseSatisfies(events, (one) => literal(one instanceof SymbolicArray));
+      const hasStrayText = activeUnionCaseSatisfies(explanation, (one) => {
         if (one instanceof OpaqueValue)
           refuseToProve(`explain answers ${one.noun}: a proof needs a plain object`);
         const entries = one instanceof SymbolicRecord ? one.entries() : [];
@@ -280,7 +280,9 @@ function specifiedClaims({ name: owner, view, formula }: Refinement, specificati
       noteHazard("limit", hasStrayText, "explain answers a text under another name than why");
       return and(
         hasEvents,
-        activeCaseSatisfies(why, (one) => (javaScriptTypeOf(one) === "string" ? not(isTruthy(one)) : TRUE)),
+        activeUnionCaseSatisfies(why, (one) =>
+          javaScriptTypeOf(one) === "string" ? not(isTruthy(one)) : TRUE,
+        ),
       );
     };
     return or(

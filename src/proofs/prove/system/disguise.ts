@@ -13,7 +13,7 @@ import type { ExecutionHazard } from "../values/execution.ts";
 import { defaultTermOfSort } from "../values/shapes.ts";
 
 /** Whether another translation of the same code may lack it. */
-export const isTranslationLimit = ({ kind, isOfValues }: ExecutionHazard): boolean =>
+export const isTranslationLimitHazard = ({ kind, isOfValues }: ExecutionHazard): boolean =>
   kind === "limit" && !isOfValues;
 
 /** The same state with a symbol for each term, so that code is translated for it as for an arbitrary one. */

@@ -6,7 +6,7 @@ import { readMember, readNamedMember } from "../code/members.ts";
 import { type ConcreteDatum, defaultDatumOfSort } from "../logic/data.ts";
 import { and, equals, lessThan, not, or } from "../logic/formulas.ts";
 import { orderedBinderValues } from "../logic/loop.ts";
-import { substitution } from "../logic/quantifiers.ts";
+import { makeSubstitution } from "../logic/quantifiers.ts";
 import { freshConstant, literal, type Term, type TermEvaluator, TRUE, ZERO } from "../logic/term.ts";
 import type { SymbolicDraft } from "../state/draft.ts";
 import type { StateLayoutNode } from "../state/layout.ts";
@@ -24,9 +24,9 @@ import {
 import { UncopyableObject } from "../values/journal.ts";
 import type { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { binderVariablesOf, iterationSpaceOf, segmentOverSpan } from "../values/segment.ts";
+import { arraySegmentOverSpan, binderVariablesOf, iterationSpaceOf } from "../values/segment.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   firstMatchingValue,
   isTruthy,
   mapUnionCases,
@@ -74,7 +74,7 @@ function anyItem({ segments }: SymbolicArray, name: string): GuardedValue {
   const choices = segments.map((segment, i) => {
     const binders = binderVariablesOf(segment);
     const constants = binders.map(({ sort }) => freshConstant(name, sort));
-    const replace = substitution(binders, constants);
+    const replace = makeSubstitution(binders, constants);
     return {
       when: segments.length === 1 ? TRUE : equals(which, literal(i)),
       value: binders.length === 0 ? segment.item : substituteInValue(segment.item, replace),
@@ -99,14 +99,14 @@ function anyItem({ segments }: SymbolicArray, name: string): GuardedValue {
   };
 }
 
-export const filterDomain = (domain: Value, test: Value): Value =>
+export const filteredParameterDomain = (domain: Value, test: Value): Value =>
   new Domain((name, state) => {
     const choice = chooseSymbolicParameter(domain, name, state);
     // The real test runs for each choice in turn, so it must not change what they share.
     freezeEarlierAllocations();
     const ask = (): Value => {
       const answer = callSymbolicFunction(test, state, choice.value);
-      const isBoolean = activeCaseSatisfies(answer, (one) => literal(valueKindOf(one) === "Bool"));
+      const isBoolean = activeUnionCaseSatisfies(answer, (one) => literal(valueKindOf(one) === "Bool"));
       noteHazard("throws", not(isBoolean), "the test of where answers neither true nor false");
       return noteConditionBranches(isTruthy(answer), "the test of where");
     };
@@ -116,7 +116,7 @@ export const filterDomain = (domain: Value, test: Value): Value =>
 export const computedParameterDomain = (compute: Value): Value =>
   new Domain((name, state) => {
     const values = callSymbolicFunction(compute, state);
-    const isList = activeCaseSatisfies(values, (one) => literal(isArray(one)));
+    const isList = activeUnionCaseSatisfies(values, (one) => literal(isArray(one)));
     noteHazard("throws", not(isList), "the function given to chosen must return an array");
     const choice = anyItem(symbolicItemsOf(values), name);
     if (unionCasesOf(choice.value).some(({ value }) => value instanceof SymbolicObject))
@@ -158,7 +158,9 @@ function anyHead(links: Value, { form }: SymbolicType, name: string): GuardedVal
     undefined,
   )!;
   const message = mapUnionCases(messages.at(ZERO), (one) => (one === undefined ? UNREACHABLE_VALUE : one));
-  const [senders, receivers] = indices.map(({ span }) => iterationSpaceOf(segmentOverSpan(span, (i) => i)));
+  const [senders, receivers] = indices.map(({ span }) =>
+    iterationSpaceOf(arraySegmentOverSpan(span, (i) => i)),
+  );
   return {
     when: and(exists, lessThan(ZERO, messages.length)),
     value: SymbolicRecord.of({ from: from.value, to: to.value, message }).frozen(),

@@ -9,10 +9,15 @@ import { FALSE, type Term } from "../logic/term.ts";
 import { symbolicRecordEntries } from "../state/constructors.ts";
 import type { StateLayoutNode } from "../state/layout.ts";
 import type { StateLeaf, SymbolicStore } from "../state/store.ts";
-import { recordType, requireHistoryFreeType, SymbolicType, type TypeStructure } from "../state/types.ts";
+import {
+  recordType,
+  requireHistoryFreeType,
+  SymbolicType,
+  type SymbolicTypeStructure,
+} from "../state/types.ts";
 import { callSymbolicFunction, nativeFunction, SymbolicFunction } from "../values/callable.ts";
 import {
-  captureExecutionNotes,
+  captureHazardsAndWatchpoints,
   noteHazard,
   refuseToProve,
   runWithEarlierObjectsFrozen,
@@ -22,7 +27,7 @@ import {
 import { SymbolicRecord } from "../values/record.ts";
 import type { Value } from "../values/value.ts";
 
-type RecordForm = TypeStructure & { kind: "record" };
+type RecordForm = SymbolicTypeStructure & { kind: "record" };
 
 const joinedState = (own: RecordForm, added: RecordForm): SymbolicType =>
   new SymbolicType({ ...own, fields: new Map([...own.fields, ...added.fields]) }, [...added.fields.keys()]);
@@ -112,7 +117,7 @@ export const layoutWithoutHistory = (root: StateLayoutNode): StateLayoutNode => 
 /** Runs the update of the history.  @param own the state without it.  @throws Unprovable if it may write there */
 export function runHistoryUpdate(own: StateLayoutNode, store: SymbolicStore, update: () => void): void {
   const earlier = new Map(store.written);
-  const { hazards, watchpoints } = captureExecutionNotes(update);
+  const { hazards, watchpoints } = captureHazardsAndWatchpoints(update);
   // To assume that history never overflows would leave out runs of the model.
   symbolicExecution.hazards.push(...hazards.map((one) => ({ ...one, overflows: undefined })));
   symbolicExecution.watchpoints.push(...watchpoints);

@@ -14,13 +14,13 @@ import type { SymbolicStore } from "../state/store.ts";
 import { type ExecutionHazard, noHazardGoal, noHazardHypothesis } from "../values/execution.ts";
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
-import { segmentOverSpan } from "../values/segment.ts";
+import { arraySegmentOverSpan } from "../values/segment.ts";
 import { isTruthy } from "../values/value.ts";
 import type { ProofClaim, StateClaim, StepClaim, SystemClaims } from "./claims.ts";
-import { abstractStateWithSymbols, isTranslationLimit } from "./disguise.ts";
+import { abstractStateWithSymbols, isTranslationLimitHazard } from "./disguise.ts";
 import { ClaimDependencies, obligationName, primedClaimName } from "./layers.ts";
 import { assumeNoOverflow } from "./overflows.ts";
-import type { FormulaWithExecutionNotes, SymbolicStep, SymbolicSystem } from "./symbolic-system.ts";
+import type { FormulaWithHazards, SymbolicStep, SymbolicSystem } from "./symbolic-system.ts";
 
 export interface Hypothesis {
   readonly name: string;
@@ -56,7 +56,7 @@ export interface Obligation {
   /** The hazards that it excludes, if that is its goal. */
   readonly hazards: readonly ExecutionHazard[];
   /** The formula that it is about. Each formula has two obligations: that it is defined, and that it is true. */
-  readonly formula: FormulaWithExecutionNotes;
+  readonly formula: FormulaWithHazards;
   /** Whether the solver is not needed, since the goal is true by itself or a hypothesis. */
   readonly isEvident: boolean;
 }
@@ -67,7 +67,7 @@ type Setting = Pick<Obligation, "action" | "premise" | "hypotheses">;
 function obligationsFor(
   name: string,
   claim: string,
-  formula: FormulaWithExecutionNotes,
+  formula: FormulaWithHazards,
   setting: Setting,
 ): Obligation[] {
   const { term, hazards } = formula;
@@ -84,7 +84,7 @@ function obligationsFor(
 
 const hypothesesOf = (
   claim: StateClaim,
-  { term, hazards }: FormulaWithExecutionNotes,
+  { term, hazards }: FormulaWithHazards,
   name = claim.name,
 ): Hypothesis[] => [
   { name, claim, term, isCostly: claim.isCostly === true },
@@ -95,7 +95,7 @@ const isNamed = ({ claim }: Hypothesis, names: readonly string[] = []): boolean 
   names.some((name) => name === claim?.name || name === claim?.owner);
 
 /** Translates a claim about a state. A theorem's hazards are only presumed: they come from its view, which has its own obligation. */
-function formulaOf(claim: StateClaim, state: SymbolicStore): FormulaWithExecutionNotes {
+function formulaOf(claim: StateClaim, state: SymbolicStore): FormulaWithHazards {
   const formula = claim.of(state);
   if (claim.kind !== "theorem") return formula;
   return { ...formula, hazards: [], presumed: [...(formula.presumed ?? []), ...formula.hazards] };
@@ -104,7 +104,7 @@ function formulaOf(claim: StateClaim, state: SymbolicStore): FormulaWithExecutio
 /** The formula of each claim about the state before a step, with the copy of that state that the claim has read. */
 type Before = ReadonlyMap<
   StateClaim,
-  { readonly state: SymbolicStore; readonly formula: FormulaWithExecutionNotes }
+  { readonly state: SymbolicStore; readonly formula: FormulaWithHazards }
 >;
 
 export class ObligationGenerator {
@@ -155,12 +155,12 @@ export class ObligationGenerator {
   }
 
   /** The formula of each claim about the state before a step. */
-  get before(): [StateClaim, FormulaWithExecutionNotes][] {
+  get before(): [StateClaim, FormulaWithHazards][] {
     return [...this.#before].map(([claim, { formula }]) => [claim, formula]);
   }
 
   /** By the names of their claims, the formulas that are taken to have no hazard in the state before a step. */
-  get assumed(): (readonly [string, FormulaWithExecutionNotes])[] {
+  get assumed(): (readonly [string, FormulaWithHazards])[] {
     const views = this.#claims.steps.flatMap(({ name, ofState }) =>
       ofState ? [[name, ofState(this.#system.arbitrary)] as const] : [],
     );
@@ -224,7 +224,7 @@ export class ObligationGenerator {
     const spare = before
       ? this.hypotheses([]).filter(({ claim }) => claim?.kind === "property" && implied.includes(claim))
       : [];
-    const demand = (claim: ProofClaim, formula: FormulaWithExecutionNotes): void => {
+    const demand = (claim: ProofClaim, formula: FormulaWithHazards): void => {
       const named = spare.filter((one) => isNamed(one, this.#layers.of(claim, action)));
       const name =
         action === undefined ? `the first states satisfy ${claim.name}` : obligationName(action, claim.name);
@@ -237,11 +237,7 @@ export class ObligationGenerator {
       const isUntouched = before !== undefined && this.before.some(([, old]) => old === formula);
       all.push(...own.map((one) => (isUntouched ? { ...one, isEvident: true } : one)));
     };
-    const assume = (
-      claim: StateClaim,
-      formula: FormulaWithExecutionNotes,
-      more: Partial<Hypothesis> = {},
-    ): void =>
+    const assume = (claim: StateClaim, formula: FormulaWithHazards, more: Partial<Hypothesis> = {}): void =>
       void hypotheses.push(
         ...hypothesesOf(claim, formula, primedClaimName(claim.name)).map((one) => ({ ...one, ...more })),
       );
@@ -262,7 +258,7 @@ export class ObligationGenerator {
       if (!follows) demand(claim, formula);
       // The proof of the implication has excluded the limits of the translation only for an arbitrary state. So a claim with such limits is
       // assumed in the form that it has there; see `disguise.ts`.
-      const isOwnReading = follows && formula.hazards.some(isTranslationLimit);
+      const isOwnReading = follows && formula.hazards.some(isTranslationLimitHazard);
       assume(
         claim,
         isOwnReading ? claim.of(abstractStateWithSymbols(after)) : formula,
@@ -305,7 +301,7 @@ export class ObligationGenerator {
   }
 
   /** The formula of a claim after a step. If the step has changed nothing that the claim reads, it is the same object as before. */
-  #formulaAfter(claim: StateClaim, after: SymbolicStore): FormulaWithExecutionNotes {
+  #formulaAfter(claim: StateClaim, after: SymbolicStore): FormulaWithHazards {
     const { state, formula } = this.#before.get(claim)!;
     return state.agreesWith(after)
       ? formula
@@ -317,13 +313,13 @@ export class ObligationGenerator {
    * which may have other limits. So the result must exclude those limits too; see `disguise.ts`.
    */
   #translateAfterStep(
-    translate: (state: SymbolicStore) => FormulaWithExecutionNotes,
-    assumed: FormulaWithExecutionNotes,
+    translate: (state: SymbolicStore) => FormulaWithHazards,
+    assumed: FormulaWithHazards,
     after: SymbolicStore,
-  ): FormulaWithExecutionNotes {
+  ): FormulaWithHazards {
     const formula = translate(after);
-    if (this.#system.isFinite || !assumed.hazards.some(isTranslationLimit)) return formula;
-    const limits = translate(abstractStateWithSymbols(after)).hazards.filter(isTranslationLimit);
+    if (this.#system.isFinite || !assumed.hazards.some(isTranslationLimitHazard)) return formula;
+    const limits = translate(abstractStateWithSymbols(after)).hazards.filter(isTranslationLimitHazard);
     return { ...formula, hazards: [...formula.hazards, ...limits] };
   }
 
@@ -356,13 +352,13 @@ function anyRounds(): SymbolicArray {
       keys.map(() => "Int"),
       sort,
     ).of(...keys);
-  const rounds = segmentOverSpan({ low: ONE, high: freshConstant("rounds", "Int") }, (round) =>
+  const rounds = arraySegmentOverSpan({ low: ONE, high: freshConstant("rounds", "Int") }, (round) =>
     SymbolicRecord.of({
       round,
       owner: of("owner", "Int", round),
       parent: symbolicAdoPosition([of("parent.round", "Int", round), of("parent.index", "Int", round)]),
       methods: new SymbolicArray([
-        segmentOverSpan({ low: ZERO, high: of("invoked", "Int", round) }, (i) =>
+        arraySegmentOverSpan({ low: ZERO, high: of("invoked", "Int", round) }, (i) =>
           of("method", "Name", round, i),
         ),
       ]),

@@ -2,9 +2,9 @@
 
 import { CapacityExceeded, OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
-import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
+import { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
 import { and } from "../logic/formulas.ts";
 import { type Term, TRUE } from "../logic/term.ts";
 import { type ExecutionHazard, mapHazard, noHazardHypothesis } from "../values/execution.ts";
@@ -24,16 +24,23 @@ export function assumeNoOverflow(all: readonly ExecutionHazard[]): {
 }
 
 /** Whether a plain step has failed for a value, and not for an index, a position or the history. */
-export function isOverflow(root: RecordPlace<object, unknown>, error: unknown): boolean {
+export function isStateValueOutOfRangeError(
+  root: MutableRecordType<object, unknown>,
+  error: unknown,
+): boolean {
   if (!(error instanceof OutOfRange) || error instanceof CapacityExceeded || error.path.endsWith(" position"))
     return false;
   const parts = error.path.match(/\[[^\]]*\]|\w+/g) ?? [""];
   if (error.value === null || error.value === undefined || !root.keys.includes(parts[0])) return false;
   let type: AnySchemaType | undefined = root;
   for (const part of parts) {
-    if (type instanceof RecordPlace) type = type.fields.find(([name]) => name === part)?.[1];
-    else if (type instanceof NestedArrayPlace || type instanceof ScalarArrayPlace)
-      type = part.startsWith("[") ? (type instanceof NestedArrayPlace ? type.row : type.item) : undefined;
+    if (type instanceof MutableRecordType) type = type.fields.find(([name]) => name === part)?.[1];
+    else if (type instanceof MutableNestedArrayType || type instanceof MutableScalarArrayType)
+      type = part.startsWith("[")
+        ? type instanceof MutableNestedArrayType
+          ? type.row
+          : type.item
+        : undefined;
   }
   return type !== undefined;
 }

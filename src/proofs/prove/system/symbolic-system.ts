@@ -18,12 +18,12 @@ import { SymbolicStore } from "../state/store.ts";
 import { requireSymbolicType } from "../state/types.ts";
 import { callSymbolicFunction, callSymbolicWithThis, SymbolicFunction } from "../values/callable.ts";
 import {
-  captureExecutionNotes,
+  captureHazardsAndWatchpoints,
   type ExecutionHazard,
-  type ExecutionNotes,
   executeHazardFree,
   executeSymbolically,
   freezeEarlierAllocations,
+  type HazardsAndWatchpoints,
   mapHazard,
   noteHazard,
   refuseToProve,
@@ -33,10 +33,10 @@ import {
 import { SymbolicArray } from "../values/list.ts";
 import { SymbolicRecord } from "../values/record.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   OpaqueValue,
   requireConstantString,
-  snapshotDrafts,
+  resolveDraftsToValues,
   substituteInValue,
   UNREACHABLE_VALUE,
   unionCasesOf,
@@ -57,19 +57,21 @@ export interface SystemSize {
 }
 
 /** A formula, and what its code may do while it runs. */
-export interface FormulaWithExecutionNotes extends ExecutionNotes {
+export interface FormulaWithHazards extends HazardsAndWatchpoints {
   readonly term: Term;
   /** Further hazards after which it means nothing, and that another obligation excludes. */
   readonly presumed?: readonly ExecutionHazard[];
 }
 
 /** A parameter of a step. Its hazards and watchpoints come from choosing it, and in its value each draft is replaced by its contents. */
-export interface SymbolicParameter extends GuardedValue, Pick<ExecutionNotes, "hazards" | "watchpoints"> {
+export interface SymbolicParameter
+  extends GuardedValue,
+    Pick<HazardsAndWatchpoints, "hazards" | "watchpoints"> {
   readonly name: string;
 }
 
 /** An arbitrary step of an action. Its term says that the action is enabled, and `after` is right only where that term holds. */
-export interface SymbolicStep extends FormulaWithExecutionNotes {
+export interface SymbolicStep extends FormulaWithHazards {
   readonly after: SymbolicStore;
   /** The parameters that some state gets as far as choosing: nothing is chosen after a parameter without a value. */
   readonly parameters: readonly SymbolicParameter[];
@@ -87,7 +89,7 @@ export class SymbolicSystem {
   /** The condition that each bound is at least its `min`. */
   readonly limits: Term;
   /** Its term says that the model is defined at these bounds. Its hazards must not happen within the {@link limits}. */
-  readonly setup: FormulaWithExecutionNotes;
+  readonly setup: FormulaWithHazards;
   /** The conditions on the bounds under which `system` throws. A model says nothing about such bounds. */
   readonly refusals: ExecutionHazard[] = [];
   readonly root: StateLayoutNode;
@@ -220,7 +222,7 @@ export class SymbolicSystem {
     return symbolicDraftOf(this.#rootOfModel, store);
   }
 
-  formula(code: () => Term): FormulaWithExecutionNotes {
+  formula(code: () => Term): FormulaWithHazards {
     const { result, ...notes } = executeSymbolically(this.isFinite, code);
     return { term: result, ...notes };
   }
@@ -244,11 +246,13 @@ export class SymbolicSystem {
           result: choice,
           hazards,
           watchpoints,
-        } = captureExecutionNotes(() => chooseSymbolicParameter(domain, parameter, this.draftOfModel(after)));
+        } = captureHazardsAndWatchpoints(() =>
+          chooseSymbolicParameter(domain, parameter, this.draftOfModel(after)),
+        );
         symbolicExecution.hazards.push(...hazards);
         symbolicExecution.path = and(symbolicExecution.path, choice.when);
-        const value = captureExecutionNotes(() =>
-          runUnderCondition(TRUE, () => snapshotDrafts(choice.value), UNREACHABLE_VALUE),
+        const value = captureHazardsAndWatchpoints(() =>
+          runUnderCondition(TRUE, () => resolveDraftsToValues(choice.value), UNREACHABLE_VALUE),
         ).result;
         parameters.push({ ...choice, name: parameter, value, hazards, watchpoints });
         // The next choice may share what `chosen` has made, so the body gets a copy that it cannot change.
@@ -348,7 +352,7 @@ const hasOwnRecord = (value: Value): boolean =>
 
 /** Notes the hazards of a body that a search would fail on: it changes the state and then returns `false`, or returns a function. */
 function requireContract(answer: Value, before: SymbolicStore, after: SymbolicStore): void {
-  const isFunction = activeCaseSatisfies(answer, (one) => literal(one instanceof SymbolicFunction));
+  const isFunction = activeUnionCaseSatisfies(answer, (one) => literal(one instanceof SymbolicFunction));
   noteHazard("limit", isFunction, "the body returns a function, which nobody calls");
   if (hasOwnRecord(answer)) symbolicExecution.doubts.add("next state");
   const isDisabled = valueEqualsTerm(answer, FALSE);

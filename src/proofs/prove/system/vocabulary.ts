@@ -4,7 +4,7 @@ import { modelBuilderFunctions, system } from "../../../modelling/model/vocabula
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import { isBoundless } from "../../../modelling/schema/drafts/boundless.ts";
 import { equal as equalValues } from "../../../modelling/schema/equal.ts";
-import { isSameData } from "../../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
 import { elementOf, received } from "../../../modelling/schema/received.ts";
 import * as schema from "../../../modelling/schema/schema.ts";
 import { forget } from "../../../modelling/schema/types/record.ts";
@@ -37,7 +37,7 @@ import {
   requireConstantString,
   type Value,
 } from "../values/value.ts";
-import { computedParameterDomain, elementParameterDomain, filterDomain } from "./domains.ts";
+import { computedParameterDomain, elementParameterDomain, filteredParameterDomain } from "./domains.ts";
 import { addHistoryVariables } from "./history.ts";
 
 export class AdoSpecification extends UncopyableObject {
@@ -88,7 +88,7 @@ const WORDS = builtInDeclarations("system", {
   alwaysEach: ["number callback options?", always],
   refines: ["specification callback", (specification, view) => property("refines", { specification, view })],
   leadsTo: ["callback callback", (from, test) => property("leadsTo", { from, test })],
-  where: ["type callback", filterDomain],
+  where: ["type callback", filteredParameterDomain],
   chosen: ["callback ...ignored", computedParameterDomain],
   ...Object.fromEntries(
     ["step", "atEnd", "sometimes", "eventually", "infinitelyOften", "stable"].map((kind) => [
@@ -182,7 +182,7 @@ export function createSymbolicProgram(): {
       ([name, value]) => [REAL[name], value] as const,
     ),
     [withHistoryVariables, nativeFunction(addHistoryVariables)],
-    [isSameData, nativeFunction(equalAsJson)],
+    [isSameJsonValue, nativeFunction(equalAsJson)],
     [branch, nativeFunction((rounds, at) => branches.at(rounds, at))],
     [matchesBranch, nativeFunction((rounds, held, replay) => branches.matches(rounds, held, replay))],
   ]);

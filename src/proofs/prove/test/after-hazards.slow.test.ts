@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -37,7 +37,7 @@ test.for([
 ] as const)("the facts of a translation stay true even if %s", ([, state, body]) =>
   withQueries(async (queries) => {
     const instance = instanceWith(state, body);
-    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
+    const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     expect(() => new TranslationCheck(all, instance, 4).sampleAt(instance.bounds)).not.toThrow();
   }),

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -13,7 +13,7 @@ import { withQueries } from "./fixtures/solver.ts";
 const openIn = (parts: Parameters<typeof sourceOf>[0]): Promise<string[]> =>
   withQueries(async (queries) => {
     const instance = instantiate(modelFrom(sourceOf(parts)));
-    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
+    const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     const check = new TranslationCheck(all, instance, 0.1);
     check.sampleAt(instance.bounds);

@@ -3,16 +3,16 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
 import { instantiate, instantiateUnpacked } from "../../../modelling/model/instance.ts";
-import { loadCells, stateCellsOf } from "../check/cells.ts";
+import { loadCellsIntoInterpretation, stateCellsOf } from "../check/cells.ts";
 import { RandomValues } from "../check/random-values.ts";
-import { interpretationAt } from "../check/translation.ts";
+import { interpretationAtBounds } from "../check/translation.ts";
 import type { Interpretation } from "../evaluate/interpretation.ts";
 import { type ConcreteDatum, ConcreteSequence, FiniteSet, tupleKey } from "../logic/data.ts";
 import { conjunctsOf } from "../logic/formulas.ts";
 import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
 import { reachableSymbolsAndFacts } from "../logic/smt-lib.ts";
 import { freshVariable, type Sort, type Term } from "../logic/term.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
 import { withQueries } from "./fixtures/solver.ts";
@@ -89,7 +89,7 @@ function counterexample(world: Interpretation, fact: Term): string | undefined {
 
 test("every kind of axiom is true on small universes, whichever range is longer", () =>
   withQueries(async (queries) => {
-    const all = new AllSizesTranslation(model, settingOf(instantiate(model), queries));
+    const all = new ParameterizedModelTranslation(model, settingOf(instantiate(model), queries));
     await all.stateObligations();
     const formulas = all.open.flatMap(({ goal, hypotheses }) => [
       goal,
@@ -111,11 +111,11 @@ test("every kind of axiom is true on small universes, whichever range is longer"
       [1, 2, 4],
     ]).entries()) {
       const { root, bounds } = instantiateUnpacked(model, { nodes: nodes!, clients: clients! }, {});
-      const world = interpretationAt(all, bounds);
+      const world = interpretationAtBounds(all, bounds);
       const values = new RandomValues(new Random(seed), [0, 1]);
       for (let i = 0; i < 6; i++) {
         const state = root.from(values.of(root), "");
-        loadCells(world, stateCellsOf(world, all.system.root, state));
+        loadCellsIntoInterpretation(world, stateCellsOf(world, all.system.root, state));
         for (const [fact, name] of facts)
           expect(
             counterexample(world, fact),

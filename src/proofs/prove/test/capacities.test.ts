@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { ConcreteInductionCheck } from "../stages/plain-induction.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -16,7 +16,7 @@ function brokenWith(capacity: string): string | undefined {
     }),
   );
   const instance = instantiate(model);
-  const { scope, unlimited } = new AllSizesTranslation(model, settingOf(instance));
+  const { scope, unlimited } = new ParameterizedModelTranslation(model, settingOf(instance));
   const full = [{ type: "ping" }, { type: "ping" }];
   const state = {
     ...instance.root.initial,

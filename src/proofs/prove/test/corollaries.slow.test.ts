@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -19,7 +19,7 @@ function outcomeOf(second: string, third = "true") {
     }),
   );
   return withQueries(async (queries) => {
-    const all = new AllSizesTranslation(model, settingOf(instantiate(model), queries));
+    const all = new ParameterizedModelTranslation(model, settingOf(instantiate(model), queries));
     await all.stateObligations();
     await all.tryOpen(QUICK_STRATEGIES);
     const own = [...all.attempts.keys()].filter(({ claim }) => claim === "second");

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { solverDifficultyAdvice } from "../stages/difficulty.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
@@ -21,7 +21,7 @@ const modelWith = (test: string, guard = "true") =>
 const blamed = (test: string, guard?: string) =>
   withQueries(async (queries) => {
     const instance = instantiate(modelWith(test, guard));
-    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
+    const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     const [line] = solverDifficultyAdvice(all, all.open.find(({ name }) => name === "act keeps fine")!);
     return line?.split("`")[1];

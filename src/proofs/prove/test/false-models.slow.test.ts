@@ -7,7 +7,7 @@ import { folder } from "../../../app/cli/test/fixtures/command.ts";
 import { planModelRun } from "../../../app/runner/plan/plan-model.ts";
 import { check, prove } from "../../../index.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { AllSizesTranslation, translateModelForProof } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation, translateModelForProof } from "../stages/all-sizes.ts";
 import { digestOfFormulas } from "../stages/digest.ts";
 import { checked, settingOf } from "./fixtures/checked.ts";
 import { FALSE_MODELS, sourceOf } from "./fixtures/false-models.ts";
@@ -196,10 +196,10 @@ test("a table with keys that are no whole numbers is read exactly", async () => 
 });
 
 /** Translates a model with a property that uses `changed`, to which its file has assigned something. */
-function translatedWith(assigned: string, property: string): AllSizesTranslation {
+function translatedWith(assigned: string, property: string): ParameterizedModelTranslation {
   const source = sourceOf({ state: "owner: id", parts: `${STAY}, properties: { own: ${property} }` });
   const instance = instantiate(modelFrom(`((changed) => ${source})(Object.assign(${assigned}))`));
-  return new AllSizesTranslation(instance.model, settingOf(instance));
+  return new ParameterizedModelTranslation(instance.model, settingOf(instance));
 }
 
 test("a specification of the ADO with a replaced rule counts as the model's own specification", () => {
@@ -243,7 +243,7 @@ test("a shift that overflows in a state that only the solver finds is refused", 
 test("a proof must show that no method returns a Set", () => {
   const source = sourceOf({ state: "log: list(id, 2)", parts: refines("(all) => new Set(all)") });
   const instance = instantiate(modelFrom(source));
-  const { before } = new AllSizesTranslation(instance.model, settingOf(instance)).obligations;
+  const { before } = new ParameterizedModelTranslation(instance.model, settingOf(instance)).obligations;
   const messages = before.flatMap(([, { hazards }]) => hazards.map(({ message }) => message));
   expect(messages).toContainEqual(expect.stringContaining("this has a Set in it"));
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Literal } from "../logic/data.ts";
 import { and, atMost, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
-import { exists, forall, simplifierAssuming, substitution } from "../logic/quantifiers.ts";
+import { exists, forall, makeSubstitution, simplifierAssuming } from "../logic/quantifiers.ts";
 import { isInSpan } from "../logic/sizes.ts";
 import { buildSmtQuery } from "../logic/smt-lib.ts";
 import { modulo, plus, quotient, times } from "../logic/sums.ts";
@@ -79,7 +79,7 @@ function evaluate(term: Term): Literal {
   const [a, b, c] = operator === "forall" ? [] : (operands.map(evaluate) as number[]);
   switch (operator) {
     case "forall":
-      return RANGE.every((k) => evaluate(substitution(details.bound!, [literal(k)])(operands[0]!)));
+      return RANGE.every((k) => evaluate(makeSubstitution(details.bound!, [literal(k)])(operands[0]!)));
     case "and":
       return operands.every(evaluate);
     case "sum":
@@ -104,7 +104,7 @@ function evaluate(term: Term): Literal {
 
 const values = fc.array(fc.integer({ min: -1, max: 3 }), { minLength: 3, maxLength: 3 });
 const at = (term: Term, numbers: readonly number[]): Literal =>
-  evaluate(substitution(VARIABLES, numbers.map(literal))(term));
+  evaluate(makeSubstitution(VARIABLES, numbers.map(literal))(term));
 
 test("simplifying keeps the meaning of a formula", () => {
   fc.assert(

@@ -5,7 +5,7 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -184,7 +184,7 @@ test.for(sampleOf(Object.entries(LOOPS), 4))("the solver proves the loop: %s", (
     const instance = instantiate(
       modelFrom(sourceOf({ before: "const log = sequence(id, nodes + 2);", state: STATE, parts })),
     );
-    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
+    const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     const check = new TranslationCheck(all, instance, 0.1);
     for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);

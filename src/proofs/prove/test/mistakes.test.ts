@@ -3,8 +3,8 @@
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { assumptionsAboutCode } from "../check/mistakes.ts";
-import { interpretationAt } from "../check/translation.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { interpretationAtBounds } from "../check/translation.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { untranslatableProperties } from "../stages/uncovered.ts";
 import { SymbolicSystem } from "../system/symbolic-system.ts";
 import { Unprovable } from "../values/execution.ts";
@@ -91,7 +91,7 @@ test.for(["", "min: 3,"])("a bound with { %s default: 2 } is refused", async (mi
 const assumedWith = (body: string): Promise<string[]> => assumedFor(instanceWith(large(body)));
 
 async function assumedFor(instance: Instance): Promise<string[]> {
-  const all = new AllSizesTranslation(instance.model, settingOf(instance));
+  const all = new ParameterizedModelTranslation(instance.model, settingOf(instance));
   await all.stateSteps();
   return assumptionsAboutCode(all, instance);
 }
@@ -164,9 +164,9 @@ test.for([
   const instance = instantiate(
     modelFrom(`withHistory(${base}, ({ nodes }) => ({ fields: { past: ${type} }, after: {} }))`),
   );
-  const all = new AllSizesTranslation(instance.model, settingOf(instance));
+  const all = new ParameterizedModelTranslation(instance.model, settingOf(instance));
   const isLeftOut = (nodes: number): boolean =>
-    all.system.refusals.some(({ when }) => interpretationAt(all, { nodes }).holds(when));
+    all.system.refusals.some(({ when }) => interpretationAtBounds(all, { nodes }).holds(when));
   expect([5, 6].map(isLeftOut)).toEqual([false, true]);
 });
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
-import { discharge } from "../solver/discharge.ts";
+import { dischargeObligation } from "../solver/discharge.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
 import { translateModelForProof } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
@@ -15,7 +15,9 @@ async function isAgreed(state: string, conjuncts: string): Promise<boolean> {
   const instance = instantiate(modelFrom(sourceOf({ state: `decided: set(id), ${state}`, parts })));
   const { obligations } = translateModelForProof(instance.model, settingOf(instance));
   const implication = obligations.ofImplication(obligations.properties[0]!).at(-1)!;
-  return withQueries(async (queries) => (await discharge(implication, QUICK_STRATEGIES, queries)).isProved);
+  return withQueries(
+    async (queries) => (await dischargeObligation(implication, QUICK_STRATEGIES, queries)).isProved,
+  );
 }
 
 test.for([

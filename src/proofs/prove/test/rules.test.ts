@@ -4,19 +4,19 @@ import {
   type AdoR,
   apply,
   branch,
-  positionExists,
+  isPositionInAdoTree,
   type Round,
   refusal,
 } from "../../../specifications/ado/ado-r.ts";
 import { adoSpecification } from "../../../specifications/refine/refines-ado.ts";
 import {
+  areAdoPullsAllowed,
+  areAdoPushesAllowed,
   areClientAnswersCorrect,
   areCommitsAdopted,
   areRoundsWellFormed,
   isRoundTree,
   preservesRoundHistory,
-  pullsAreAllowed,
-  pushesAreAllowed,
 } from "../ado/rules.ts";
 import { ADO_THEOREMS } from "../ado/theorems.ts";
 import { literal } from "../logic/term.ts";
@@ -68,8 +68,8 @@ function isAllowed(before: AdoR, after: AdoR, given: { leastPush: 0 | 1 }): bool
   return (
     areRoundsWellFormed(after) &&
     preservesRoundHistory(before, after) &&
-    pullsAreAllowed(before, after) &&
-    pushesAreAllowed(before, after, given)
+    areAdoPullsAllowed(before, after) &&
+    areAdoPushesAllowed(before, after, given)
   );
 }
 
@@ -94,7 +94,7 @@ test("a search accepts every answer that a proof accepts", () => {
   const given = { result: (methods: readonly unknown[]) => methods.length };
   fc.assert(
     fc.property(reachable, position, small(0, 1), (rounds, at, error) => {
-      const result = (positionExists(rounds, at) ? branch(rounds, at).length : 0) + error;
+      const result = (isPositionInAdoTree(rounds, at) ? branch(rounds, at).length : 0) + error;
       const view = { rounds, answers: [{ at, result }] };
       if (!areClientAnswersCorrect(view, given)) return;
       accepted++;
@@ -126,7 +126,7 @@ test("the interpreter evaluates the ADO's isAllowed and branch exactly as JavaSc
         expect(isTruthy(interpreted(isAllowed, before, after, given))).toBe(
           literal(isAllowed(before, after, given)),
         );
-        if (positionExists(before, at))
+        if (isPositionInAdoTree(before, at))
           expect(
             structurallyEqual(interpreted(branch, before, at), program.valueOf(branch(before, at))),
           ).toBe(literal(true));

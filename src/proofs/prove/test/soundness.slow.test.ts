@@ -5,10 +5,10 @@ import { catalog } from "../../../../models/catalog.ts";
 import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { isLong, randomSeeds } from "../../../test/fixtures/tiers.ts";
-import { discharge } from "../solver/discharge.ts";
+import { dischargeObligation } from "../solver/discharge.ts";
 import type { SolverQueryRunner } from "../solver/queries.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
-import { AllSizesTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { Unprovable } from "../values/execution.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { outcomeOf } from "./fixtures/fuzz.ts";
@@ -56,10 +56,10 @@ test("no random program is misread, and no false one is proved", { timeout: 0 },
 
 async function isProved(instance: Instance, queries: SolverQueryRunner): Promise<boolean> {
   try {
-    const all = new AllSizesTranslation(instance.model, settingOf(instance, queries));
+    const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
     await all.stateObligations();
     for (const obligation of all.open)
-      if (!(await discharge(obligation, QUICK_STRATEGIES, queries)).isProved) return false;
+      if (!(await dischargeObligation(obligation, QUICK_STRATEGIES, queries)).isProved) return false;
     return true;
   } catch (error) {
     if (error instanceof Unprovable) return false;

@@ -24,7 +24,7 @@ type Signature = string;
 
 // biome-ignore lint/suspicious/noExplicitAny: each function declares the `SymbolicArray` that its signature gives it
 type Arguments = any[];
-export type BuiltInEntries<Before extends unknown[] = []> = {
+export type BuiltInFunctionDefinitions<Before extends unknown[] = []> = {
   readonly [name: string]: readonly [Signature, (...given: [...Before, ...Arguments]) => Value | void];
 };
 
@@ -99,7 +99,7 @@ const tableOf = (all: readonly BuiltInFunction[]): BuiltInTable => new Map(all.m
 
 export const builtInFunctions = (
   owner: string,
-  entries: BuiltInEntries,
+  entries: BuiltInFunctionDefinitions,
   Kind = BuiltInFunction,
 ): BuiltInTable =>
   tableOf(
@@ -115,7 +115,7 @@ export const builtInFunctions = (
  */
 export function builtInDeclarations(
   owner: string,
-  entries: BuiltInEntries,
+  entries: BuiltInFunctionDefinitions,
   exact: readonly string[] = [],
 ): BuiltInTable {
   class Declaration extends BuiltInFunction {
@@ -132,7 +132,7 @@ export function builtInDeclarations(
 export function builtInMethods<Self>(
   owner: string,
   receive: (self: NonUnionValue) => Self | undefined,
-  entries: BuiltInEntries<[Self]>,
+  entries: BuiltInFunctionDefinitions<[Self]>,
 ): BuiltInTable {
   const made = Object.entries(entries).map(([name, [signature, code]]) => {
     const message = `a proof can only follow ${name} where it is called on ${owner}: write (x) => it.${name}(x)`;

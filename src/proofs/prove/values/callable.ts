@@ -1,7 +1,7 @@
 /** Functions as symbolic values. */
 
 import { TRUE } from "../logic/term.ts";
-import { noteBranch, noteHazard, refuseToProve, symbolicExecution } from "./execution.ts";
+import { noteBranchWatchpoint, noteHazard, refuseToProve, symbolicExecution } from "./execution.ts";
 import { UncopyableObject } from "./journal.ts";
 import { SymbolicArray } from "./list.ts";
 import {
@@ -15,7 +15,7 @@ import {
 } from "./value.ts";
 
 /** What is known of a function that the model has written. */
-export interface FunctionSource {
+export interface ModelFunctionDescription {
   /** The key of the function's place in the code. */
   readonly key: string;
   readonly hasStatements: boolean;
@@ -29,7 +29,7 @@ export abstract class SymbolicFunction extends UncopyableObject {
   /** How many arguments it looks at. */
   abstract readonly arity: number;
 
-  get source(): FunctionSource | undefined {
+  get source(): ModelFunctionDescription | undefined {
     return undefined;
   }
 
@@ -78,14 +78,17 @@ function noteChoiceOf(callee: GuardedUnion): void {
   const functions = unionCasesOf(callee).filter(({ value }) => value instanceof SymbolicFunction);
   if (functions.length < 2) return;
   for (const [i, { when }] of functions.entries())
-    noteBranch(`function ${i + 1} of ${functions.length} is called`, () => when);
+    noteBranchWatchpoint(`function ${i + 1} of ${functions.length} is called`, () => when);
 }
 
 export const callSymbolicFunction = (callee: Value, ...given: readonly Value[]): Value =>
   callSymbolicWithThis(callee, undefined, SymbolicArray.of(given));
 
 /** Whether a value may be a function of the model whose source passes a test. */
-export const mayBeFunctionMatching = (value: Value, test: (source: FunctionSource) => boolean): boolean =>
+export const mayBeFunctionMatching = (
+  value: Value,
+  test: (source: ModelFunctionDescription) => boolean,
+): boolean =>
   unionCasesOf(value).some(
     (one) =>
       one.value instanceof SymbolicFunction && one.value.source !== undefined && test(one.value.source),

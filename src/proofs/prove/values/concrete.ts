@@ -11,7 +11,7 @@ import { binderVariablesOf, iterationSpaceOf } from "./segment.ts";
 import { SymbolicObject, unionCasesOf, type Value } from "./value.ts";
 
 /** Stands for what the formulas do not know exactly, such as a function or the text of a message. */
-export const UNKNOWN_DATA = Symbol("unknown");
+export const UNKNOWN_CONCRETE_VALUE = Symbol("unknown");
 
 /** The plain data that a value without drafts stands for. */
 export function concretizeValue(world: TermEvaluator, value: Value): unknown {
@@ -20,7 +20,7 @@ export function concretizeValue(world: TermEvaluator, value: Value): unknown {
   if (one instanceof SymbolicRecord)
     return Object.fromEntries(one.entries().map(([name, field]) => [name, concretizeValue(world, field)]));
   if (!(one instanceof SymbolicArray || one instanceof SymbolicCollection))
-    return one instanceof SymbolicObject ? UNKNOWN_DATA : one;
+    return one instanceof SymbolicObject ? UNKNOWN_CONCRETE_VALUE : one;
   return one
     .items()
     .segments.filter(({ when }) => world.value(when))
@@ -32,7 +32,7 @@ export function concretizeValue(world: TermEvaluator, value: Value): unknown {
 }
 
 /** Notes some operands for the check of the translation. They must have no drafts in them, and must not change later. */
-export function noteOperands(values: readonly Value[], { isWhole = false } = {}): void {
+export function noteOperandsWatchpoint(values: readonly Value[], { isWhole = false } = {}): void {
   const { path: when, place } = symbolicExecution;
   const valuesIn = (world: TermEvaluator): unknown[] => values.map((value) => concretizeValue(world, value));
   if (values.length > 0 && !symbolicExecution.isFinite)
@@ -53,7 +53,7 @@ export const operationLocationsIn = (watchpoints: readonly TranslationWatchpoint
 
 /** Whether a result of {@link concretizeValue} describes a real value, which may have drafts in it. */
 export function matchesConcreteValue(data: unknown, real: unknown): boolean {
-  if (typeof data !== "object" || data === null) return data === UNKNOWN_DATA || data === real;
+  if (typeof data !== "object" || data === null) return data === UNKNOWN_CONCRETE_VALUE || data === real;
   if (typeof real !== "object" || real === null || Array.isArray(data) !== Symbol.iterator in real)
     return false;
   const parts = Array.isArray(data) ? iterableToArray(real as Iterable<unknown>) : real;

@@ -7,7 +7,7 @@ import { FALSE, freshVariable, literal, Term, TRUE, ZERO } from "../logic/term.t
 import { SymbolicFunction } from "./callable.ts";
 import { SymbolicCollection } from "./collection.ts";
 import { SymbolicCompound } from "./compound.ts";
-import { noteOperands } from "./concrete.ts";
+import { noteOperandsWatchpoint } from "./concrete.ts";
 import { symbolicJsonCopy } from "./data.ts";
 import { refuseToProve, symbolicExecution } from "./execution.ts";
 import { SymbolicArray } from "./list.ts";
@@ -15,13 +15,13 @@ import { SymbolicStringifiedValue } from "./printed.ts";
 import { SymbolicRecord } from "./record.ts";
 import { allItemsSatisfy, commonShapeOf, type SequenceShape } from "./shapes.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   describeValueKind,
   javaScriptTypeOf,
   type NonUnionValue,
   OpaqueValue,
+  resolveDraftsToValues,
   SymbolicObject,
-  snapshotDrafts,
   termsOfValue,
   unionCasesOf,
   type Value,
@@ -29,7 +29,7 @@ import {
 } from "./value.ts";
 
 const pairwise = (a: Value, b: Value, test: (a: NonUnionValue, b: NonUnionValue) => Term): Term =>
-  activeCaseSatisfies(a, (one) => activeCaseSatisfies(b, (other) => test(one, other)));
+  activeUnionCaseSatisfies(a, (one) => activeUnionCaseSatisfies(b, (other) => test(one, other)));
 
 /** `a === b` */
 export function strictEquals(a: Value, b: Value): Term {
@@ -76,12 +76,12 @@ const AS_OBJECTS: Comparing = { isLenient: false, isOfObjects: true };
 
 /** `equal(a, b)` */
 export function structurallyEqual(a: Value, b: Value): Term {
-  const [ours, theirs] = [snapshotDrafts(a), snapshotDrafts(b)];
-  noteOperands([ours, theirs], { isWhole: true });
+  const [ours, theirs] = [resolveDraftsToValues(a), resolveDraftsToValues(b)];
+  noteOperandsWatchpoint([ours, theirs], { isWhole: true });
   return same(ours, theirs, STRICTLY);
 }
 
-/** `isSameData(a, b)` */
+/** `isSameJsonValue(a, b)` */
 export function equalAsJson(a: Value, b: Value): Term {
   const data = (value: Value): Value => symbolicJsonCopy(value, { keepsStored: true });
   return jsonCopiesEqual(data(a), data(b));

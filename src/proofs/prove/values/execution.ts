@@ -146,7 +146,7 @@ export interface AllocationPoint {
 }
 
 /** A sign of a mistake that a search would report, and that the formulas do not exclude; see `check/mistakes.ts`. */
-export type SuspectedMistake =
+export type SuspectedModelMistakeKind =
   | "identity"
   | "same row"
   | "replacement"
@@ -177,7 +177,7 @@ export interface SolverDifficulty {
 }
 
 /** What an execution leaves besides its result. */
-export interface ExecutionNotes {
+export interface HazardsAndWatchpoints {
   readonly hazards: readonly ExecutionHazard[];
   readonly watchpoints: readonly TranslationWatchpoint[];
   /** The numbers that the code has mentioned, and its arrays of several. */
@@ -186,7 +186,7 @@ export interface ExecutionNotes {
   readonly entered: readonly CodeLocation[];
   /** The places where the code depends on the order of an object's fields. */
   readonly listings: readonly CodeLocation[];
-  readonly doubts: ReadonlySet<SuspectedMistake>;
+  readonly doubts: ReadonlySet<SuspectedModelMistakeKind>;
   readonly absences: readonly AbsentFieldRead[];
   readonly difficulties: readonly SolverDifficulty[];
 }
@@ -197,7 +197,7 @@ const noNotes = () => ({
   constants: new Set<number | readonly number[]>(),
   entered: [] as CodeLocation[],
   listings: [] as CodeLocation[],
-  doubts: new Set<SuspectedMistake>(),
+  doubts: new Set<SuspectedModelMistakeKind>(),
   absences: [] as AbsentFieldRead[],
   difficulties: [] as SolverDifficulty[],
   /** The terms in which thresholds have been sought. */
@@ -223,7 +223,7 @@ export const currentAllocationPoint = (): AllocationPoint => ({
 export function executeSymbolically<T>(
   isSmall: boolean,
   code: () => T,
-): { readonly result: T } & ExecutionNotes {
+): { readonly result: T } & HazardsAndWatchpoints {
   const before = { ...symbolicExecution };
   Object.assign(symbolicExecution, { path: TRUE, start: ++clock, isFinite: isSmall }, noNotes());
   try {
@@ -265,9 +265,9 @@ export function runWithEarlierObjectsFrozen<T>(code: () => T): T {
 }
 
 /** Runs `code`, and returns its hazards and watchpoints instead of noting them. */
-export function captureExecutionNotes<T>(
+export function captureHazardsAndWatchpoints<T>(
   code: () => T,
-): { readonly result: T } & Pick<ExecutionNotes, "hazards" | "watchpoints"> {
+): { readonly result: T } & Pick<HazardsAndWatchpoints, "hazards" | "watchpoints"> {
   const outer = {
     hazards: symbolicExecution.hazards,
     watchpoints: symbolicExecution.watchpoints,
@@ -297,11 +297,11 @@ export function noteHazard(
   if (symbolicExecution.start === 0) refuseToProve(message);
   const { place } = symbolicExecution;
   symbolicExecution.hazards.push({ kind, happens: when, when, surely: when, message, place, ...more });
-  if (kind === "throws") noteBranch(message, () => condition, place, "error");
+  if (kind === "throws") noteBranchWatchpoint(message, () => condition, place, "error");
 }
 
 /** Notes a branch that the check of the translation should cover. The code takes it where the path and `condition` hold. */
-export function noteBranch(
+export function noteBranchWatchpoint(
   outcome: string,
   condition: () => Term,
   place = symbolicExecution.place,
@@ -322,15 +322,15 @@ export function noteLoopCounts(
   conditions: { readonly [count in "none" | "one" | "several"]: () => Term },
 ): void {
   const { place } = symbolicExecution;
-  noteBranch("the loop does not run", conditions.none, place, "loop");
-  noteBranch("the loop runs once", conditions.one, place, "loop");
-  noteBranch("the loop runs several times", conditions.several, place, "loop");
+  noteBranchWatchpoint("the loop does not run", conditions.none, place, "loop");
+  noteBranchWatchpoint("the loop runs once", conditions.one, place, "loop");
+  noteBranchWatchpoint("the loop runs several times", conditions.several, place, "loop");
 }
 
 /** The check of the translation leaves out sizes and states with longer arrays. */
 const MAX_ITEMS_TRIED = 30_000;
 
-export function noteWorkSize(amount: Term, most = MAX_ITEMS_TRIED): void {
+export function noteWorkSizeWatchpoint(amount: Term, most = MAX_ITEMS_TRIED): void {
   // A constant amount on every path is the same at all sizes, and the search has already coped with it.
   if (amount.literal !== undefined && symbolicExecution.path === TRUE) return;
   symbolicExecution.watchpoints.push({ kind: "extent", amount, most });
@@ -356,15 +356,15 @@ export function noteConditionBranches(
   what = "the condition",
   place = symbolicExecution.place,
 ): Term {
-  noteBranch(`${what} is true`, () => condition, place);
-  noteBranch(`${what} is false`, () => not(condition), place);
+  noteBranchWatchpoint(`${what} is true`, () => condition, place);
+  noteBranchWatchpoint(`${what} is false`, () => not(condition), place);
   return condition;
 }
 
 /** Notes both sides of a truth value on which the code does not branch, as in `Number(a === b)`. Either may be as rare as a branch. */
 export function noteBooleanValueBranches(value: Term, place: CodeLocation): void {
-  noteBranch("the value is true", () => value, place, "value");
-  noteBranch("the value is false", () => not(value), place, "value");
+  noteBranchWatchpoint("the value is true", () => value, place, "value");
+  noteBranchWatchpoint("the value is false", () => not(value), place, "value");
 }
 
 /** Runs `code` where `condition` holds too.  @returns `otherwise` if that is nowhere */

@@ -10,10 +10,10 @@ import {
   runWithPathCondition,
   symbolicExecution,
 } from "./execution.ts";
-import { mergeValues, SymbolicObject, type Value } from "./value.ts";
+import { mergeValuesByCondition, SymbolicObject, type Value } from "./value.ts";
 
 /** A read or a write of something mutable other than a variable. */
-export interface MutableAccess {
+export interface MutableObjectAccess {
   readonly target: object;
   /** Variables that stand for a position in the target. */
   readonly keys: readonly Term[];
@@ -30,7 +30,7 @@ export interface PromotableLocation {
 }
 
 /** A part of the state, as terms of the keys of the arrays and sets around it. */
-export interface KeyedStateTerms {
+export interface SymbolicStateTable {
   readonly keys: readonly Term[];
   terms(): readonly Term[];
   /** Runs `code` while it has other terms. */
@@ -50,14 +50,14 @@ export class Shared extends Error {
 }
 
 /** A write to the state, or to an item of an array. */
-export interface JournalWrite extends MutableAccess {
+export interface JournalWrite extends MutableObjectAccess {
   /** The path at the write. */
   readonly when: Term;
   readonly values: readonly Value[];
   /** What it writes, if that can be held. */
   readonly place: PromotableLocation | undefined;
   /** Its target, if symbols can stand for that. */
-  readonly table?: KeyedStateTerms | undefined;
+  readonly table?: SymbolicStateTable | undefined;
   undo(): void;
   /** Writes to the same target. */
   redo(at: Term, values: readonly Value[]): void;
@@ -81,7 +81,7 @@ export class LoopEffectJournal {
     MutableCell,
     { readonly old: Value; readonly assignments: readonly Assignment[] }
   >();
-  readonly reads: MutableAccess[] = [];
+  readonly reads: MutableObjectAccess[] = [];
   readonly writes: JournalWrite[] = [];
   /** What is to be added at the ends of arrays from outside the loop. The arrays have not changed yet. */
   readonly pushes = new Map<{ readonly list: PromotableLocation }, readonly { readonly when: Term }[]>();
@@ -173,12 +173,17 @@ export class MutableCell {
     this.#guard?.();
     const journal = LoopEffectJournal.around(this.#birth);
     const { old, assignments } = journal?.cells.get(this) ?? { old: this.value, assignments: [] };
-    journal?.cells.set(this, { old, assignments: [...assignments, { when: symbolicExecution.path, value }] });
+    journal?.cells.set(this, {
+      old,
+      assignments: [...assignments, { when: symbolicExecution.path, value }],
+    });
     // Within a pass, the value need only be right for that iteration.
     const since = journal === undefined ? this.#birth : { ...this.#birth, path: journal.birth.path };
     const isAssigned = pathConditionSince(since);
     // The old value must stay right outside the current path.
-    this.value = runWithPathCondition(since.path, () => mergeValues(isAssigned, value, this.value));
+    this.value = runWithPathCondition(since.path, () =>
+      mergeValuesByCondition(isAssigned, value, this.value),
+    );
   }
 }
 

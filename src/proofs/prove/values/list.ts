@@ -11,14 +11,14 @@ import {
   not,
   simplifyGiven,
 } from "../logic/formulas.ts";
-import { type Substitution, substitution } from "../logic/quantifiers.ts";
+import { makeSubstitution, type Substitution } from "../logic/quantifiers.ts";
 import { sequenceTheoryOfTerm } from "../logic/sequences.ts";
 import { type IntegerSpan, isInSpan } from "../logic/sizes.ts";
 import { minus, plus } from "../logic/sums.ts";
 import { FALSE, literal, Term, TRUE, ZERO } from "../logic/term.ts";
 import { ARRAY_INDEX_VARIABLE, addConditionToSegments, MutableArrayItems } from "./changing-items.ts";
 import {
-  captureExecutionNotes,
+  captureHazardsAndWatchpoints,
   mapHazard,
   refuseToProve,
   runUnderCondition,
@@ -39,14 +39,14 @@ import {
   withFreshBinders,
 } from "./segment.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   firstMatchingValue,
-  mergeValues,
+  mergeValuesByCondition,
   type NonUnionValue,
   OpaqueValue,
   removeUnionCase,
+  resolveDraftsToValues,
   SymbolicObject,
-  snapshotDrafts,
   substituteInValue,
   termsOfValue,
   UNREACHABLE_VALUE,
@@ -68,8 +68,10 @@ export const ARRAY_HOLE = new OpaqueValue("a hole in an array");
 
 /** The item with `undefined` for a hole. */
 export function holeToUndefined(item: Value): Value {
-  const isHole = activeCaseSatisfies(item, (one) => literal(one === ARRAY_HOLE));
-  return isHole === FALSE ? item : mergeValues(isHole, undefined, removeUnionCase(item, ARRAY_HOLE));
+  const isHole = activeUnionCaseSatisfies(item, (one) => literal(one === ARRAY_HOLE));
+  return isHole === FALSE
+    ? item
+    : mergeValuesByCondition(isHole, undefined, removeUnionCase(item, ARRAY_HOLE));
 }
 
 export class SymbolicArray extends MutableArrayItems implements IterableObject {
@@ -146,14 +148,14 @@ export class SymbolicArray extends MutableArrayItems implements IterableObject {
 
   override contents(): SymbolicArray {
     this.noteCopy();
-    return this.isStored ? this : this.changed(snapshotDrafts);
+    return this.isStored ? this : this.changed(resolveDraftsToValues);
   }
 
   /** A copy with `change(item)` for each item, which must stand for the same data. */
   changed(change: (item: Value) => Value): SymbolicArray {
     // Two arrays that one loop has filled have the same binders, and one may be an item of the other.
     const segments = this.segments.map(withFreshBinders).map((segment) => {
-      const { result, hazards } = captureExecutionNotes(() =>
+      const { result, hazards } = captureHazardsAndWatchpoints(() =>
         runUnderCondition(and(segment.when, segment.guard), () => change(segment.item), UNREACHABLE_VALUE),
       );
       const forSome = (term: Term): Term => existsSatisfyingValues(binderVariablesOf(segment), term);
@@ -242,7 +244,7 @@ export class SymbolicArray extends MutableArrayItems implements IterableObject {
           const own = plus(span.low, offset);
           return {
             when: and(when, isInSpan(own, span)),
-            value: substituteInValue(item, substitution(binderVariablesOf(segment), [own])),
+            value: substituteInValue(item, makeSubstitution(binderVariablesOf(segment), [own])),
           };
         }
         const sought =
@@ -323,7 +325,7 @@ function zipSegments(
       (segments) => segments[i] ?? singleItemSegment(UNREACHABLE_VALUE, FALSE),
     );
     return singleItemSegment(
-      mergeValues(condition, yes!.item, no!.item),
+      mergeValuesByCondition(condition, yes!.item, no!.item),
       ite(condition, yes!.when, no!.when),
     );
   });

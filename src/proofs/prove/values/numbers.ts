@@ -3,7 +3,7 @@
 import { defineSymbols } from "../logic/definitions.ts";
 import { and, atMost, equals, implies, ite, lessThan, not } from "../logic/formulas.ts";
 import { forall, type Substitution } from "../logic/quantifiers.ts";
-import { SET_FACT_LEVELS } from "../logic/sizes.ts";
+import { CARDINALITY_FACT_LEVELS } from "../logic/sizes.ts";
 import {
   integerLiteralsBetween,
   linearForm,
@@ -11,7 +11,7 @@ import {
   modulo,
   plus,
   plusConstant,
-  possibleValues,
+  possibleTermValues,
   quotient,
   requireSafeInteger,
   times,
@@ -31,7 +31,7 @@ import {
   integerTermOf,
   javaScriptTypeOf,
   mapUnionCases,
-  mergeValues,
+  mergeValuesByCondition,
   type NonUnionValue,
   narrowToExpectedCases,
   SymbolicObject,
@@ -142,9 +142,9 @@ export function isAtMost(a: Value, b: Value): Term {
 }
 
 export const minOfNumbers = (a: Value, b: Value): Value =>
-  mergeValues(isAtMost(a, b), numeric(a), numeric(b));
+  mergeValuesByCondition(isAtMost(a, b), numeric(a), numeric(b));
 export const maxOfNumbers = (a: Value, b: Value): Value =>
-  mergeValues(isAtMost(b, a), numeric(a), numeric(b));
+  mergeValuesByCondition(isAtMost(b, a), numeric(a), numeric(b));
 
 export function negateNumber(value: Value): Value {
   return mapUnionCases(numeric(value), (one) => {
@@ -207,7 +207,7 @@ export function divideNumbers(a: Value, b: Value): Value {
 
 /** `make(value)` for the value that a term has; `undefined` unless it has few. */
 export function caseSplitOnTerm(term: Term, make: (value: Term) => Value): Value | undefined {
-  const values = possibleValues(term);
+  const values = possibleTermValues(term);
   return (
     values && firstMatchingValue(values.map((value) => ({ when: equals(term, value), value: make(value) })))
   );
@@ -349,7 +349,7 @@ function namedRemainder(a: Term, divisor: number): Term {
       );
       own.symbol.state(
         forall([base], equals(result, exactRemainder(whole, divisor)), [[result]]),
-        SET_FACT_LEVELS.counts,
+        CARDINALITY_FACT_LEVELS.counts,
       );
       return [own];
     },

@@ -15,9 +15,9 @@ import {
   requirePrintable,
 } from "./texts.ts";
 import {
-  mergeValues,
+  mergeValuesByCondition,
+  resolveDraftsToValues,
   SymbolicObject,
-  snapshotDrafts,
   substituteInValue,
   termsOfValue,
   unionCasesOf,
@@ -47,7 +47,7 @@ export class SymbolicStringifiedValue extends OpaqueText {
 
   override merged(condition: Term, other: SymbolicObject): SymbolicObject {
     return other instanceof SymbolicStringifiedValue && other.separator === this.separator
-      ? new SymbolicStringifiedValue(mergeValues(condition, this.data, other.data), this.separator)
+      ? new SymbolicStringifiedValue(mergeValuesByCondition(condition, this.data, other.data), this.separator)
       : this.sample;
   }
 
@@ -87,7 +87,7 @@ const itemsIn = ({ segments }: SymbolicArray) =>
   segments.flatMap(({ item }) => unionCasesOf(item).map(({ value }) => value));
 
 /** `list.join(separator)` */
-export function joinToText(list: SymbolicArray, separator: Value = literal(",")): Value {
+export function joinSymbolicArray(list: SymbolicArray, separator: Value = literal(",")): Value {
   requirePrintable(SymbolicArray.of([list, separator]));
   if (!(separator instanceof Term)) return ANY_OPAQUE_TEXT;
   const { segments } = list;
@@ -103,9 +103,11 @@ export function joinToText(list: SymbolicArray, separator: Value = literal(","))
 }
 
 /** The text of a template. An array by itself is joined. */
-export function templateText(parts: readonly Value[]): Value {
+export function templateLiteralValue(parts: readonly Value[]): Value {
   const [only, ...more] = parts;
-  return only instanceof SymbolicArray && more.length === 0 ? joinToText(only) : concatenateAsString(parts);
+  return only instanceof SymbolicArray && more.length === 0
+    ? joinSymbolicArray(only)
+    : concatenateAsString(parts);
 }
 
 const isJson = (value: Value): boolean =>
@@ -117,4 +119,4 @@ const isJson = (value: Value): boolean =>
 
 /** `JSON.stringify(value)`, for a value that gives a text. */
 export const stringifyValue = (value: Value): SymbolicObject =>
-  isJson(value) ? new SymbolicStringifiedValue(snapshotDrafts(value)) : NON_EMPTY_OPAQUE_TEXT;
+  isJson(value) ? new SymbolicStringifiedValue(resolveDraftsToValues(value)) : NON_EMPTY_OPAQUE_TEXT;

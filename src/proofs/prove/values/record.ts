@@ -2,7 +2,7 @@
 
 import { and, equals, not, or } from "../logic/formulas.ts";
 import { type Substitution, simplifierAssuming } from "../logic/quantifiers.ts";
-import { possibleValues } from "../logic/sums.ts";
+import { possibleTermValues } from "../logic/sums.ts";
 import { literal, Term, TRUE } from "../logic/term.ts";
 import { SymbolicCompound } from "./compound.ts";
 import {
@@ -15,8 +15,8 @@ import {
 import { LoopEffectJournal, MutableCell } from "./journal.ts";
 import {
   firstMatchingValue,
-  mergeValues,
-  snapshotDrafts,
+  mergeValuesByCondition,
+  resolveDraftsToValues,
   substituteInValue,
   termsOfValue,
   type Value,
@@ -89,7 +89,7 @@ export class SymbolicRecord extends SymbolicCompound {
 
   override merged(condition: Term, other: this): SymbolicRecord {
     const entries = this.entries().map(
-      ([name, value]) => [name, mergeValues(condition, value, other.get(name))] as const,
+      ([name, value]) => [name, mergeValuesByCondition(condition, value, other.get(name))] as const,
     );
     const onAbsence = this.onAbsence ?? other.onAbsence;
     return new SymbolicRecord(entries, this.isStored && other.isStored, onAbsence).chosenFrom(this, other);
@@ -101,7 +101,7 @@ export class SymbolicRecord extends SymbolicCompound {
 
   override contents(): SymbolicRecord {
     this.noteCopy();
-    return this.isStored ? this : this.#mapped(snapshotDrafts);
+    return this.isStored ? this : this.#mapped(resolveDraftsToValues);
   }
 
   #mapped(change: (value: Value) => Value): SymbolicRecord {
@@ -117,7 +117,7 @@ export class SymbolicRecord extends SymbolicCompound {
     }
     if (key.sort === "Bool") return super.read(key);
     const inherited = key.sort === "Int" ? [] : INHERITED.filter((name) => !this.#cells.has(name));
-    const mayBe = (name: string): boolean => possibleValues(key)?.includes(literal(name)) ?? true;
+    const mayBe = (name: string): boolean => possibleTermValues(key)?.includes(literal(name)) ?? true;
     noteHazard(
       "limit",
       or(...inherited.filter(mayBe).map((name) => equals(key, literal(name)))),
@@ -125,7 +125,7 @@ export class SymbolicRecord extends SymbolicCompound {
     );
     const isField = (name: Term): boolean => this.#cells.has(String(name.literal));
     const choices = this.#named(key).map(({ when, cell }) => ({ when, value: cell.value }));
-    if (!possibleValues(key)?.every(isField))
+    if (!possibleTermValues(key)?.every(isField))
       runUnderCondition(not(or(...choices.map(({ when }) => when))), () => this.#noteAbsence(), undefined);
     return firstMatchingValue([...choices, { when: TRUE, value: undefined }]);
   }
@@ -135,7 +135,13 @@ export class SymbolicRecord extends SymbolicCompound {
     this.onAbsence?.(name);
     if (isStored && name !== undefined && ![name, ...fields].includes("type"))
       noteHazard("limit", TRUE, `${name} is not a field of the record; it has ${fields.join(", ")}`);
-    else symbolicExecution.absences.push({ name, isStored, fields, place: symbolicExecution.place });
+    else
+      symbolicExecution.absences.push({
+        name,
+        isStored,
+        fields,
+        place: symbolicExecution.place,
+      });
   }
 
   /** The fields that a computed key may name. */

@@ -16,14 +16,20 @@ import {
   tuplesEqual,
 } from "../logic/formulas.ts";
 import { enumerateBinderValues, type IterationSpace, orderedBinderValues } from "../logic/loop.ts";
-import { eliminateVariables, exists, forall, type Substitution, substitution } from "../logic/quantifiers.ts";
+import {
+  eliminateVariables,
+  exists,
+  forall,
+  makeSubstitution,
+  type Substitution,
+} from "../logic/quantifiers.ts";
 import {
   eliminateSubsetQuantifier,
   type IntegerSpan,
   isInSpan,
   isSetMember,
+  setCardinality,
   setComprehension,
-  setSize,
   spanLength,
 } from "../logic/sizes.ts";
 import { minus, plusConstant, termValueBounds, times } from "../logic/sums.ts";
@@ -83,7 +89,7 @@ export const iterationSpaceOf = (segment: ArraySegment): IterationSpace => ({
 });
 
 /** The family of `itemAt(i)` for each i in a span. */
-export function segmentOverSpan(
+export function arraySegmentOverSpan(
   span: IntegerSpan,
   itemAt: (position: Term) => Value,
   isNode = false,
@@ -108,7 +114,7 @@ export function integerSpanSegments(span: IntegerSpan, isNode = false): ArraySeg
     termValueBounds(span.high)?.[1] ?? Infinity,
   ];
   if (high - low > MAX_WRITTEN_OUT[symbolicExecution.isFinite ? "finite" : "otherwise"])
-    return [segmentOverSpan(span, (i) => i, isNode)];
+    return [arraySegmentOverSpan(span, (i) => i, isNode)];
   return Array.from({ length: high - low }, (_, i) =>
     singleItemSegment(literal(low + i), isInSpan(literal(low + i), span)),
   );
@@ -134,7 +140,7 @@ export function substituteInSegment(segment: ArraySegment, replace: Substitution
 export function withFreshBinders(segment: ArraySegment): ArraySegment {
   if (segment.binders.length === 0) return segment;
   const fresh = segment.binders.map((binder) => freshVariable(binder.variable.sort));
-  const copy = substituteInSegment(segment, substitution(binderVariablesOf(segment), fresh));
+  const copy = substituteInSegment(segment, makeSubstitution(binderVariablesOf(segment), fresh));
   return { ...copy, binders: copy.binders.map((binder, i) => ({ ...binder, variable: fresh[i]! })) };
 }
 
@@ -187,7 +193,7 @@ function alignBinderWithItem(segment: ArraySegment): ArraySegment {
     minus(item, binder.variable).literal;
   if (!offset || segment.order[0] !== binder.variable) return segment;
   const own = binder.variable;
-  const moved = substituteInSegment(segment, substitution([own], [plusConstant(own, -offset)]));
+  const moved = substituteInSegment(segment, makeSubstitution([own], [plusConstant(own, -offset)]));
   const { span } = binder;
   const [low, high] = [span!.low, span!.high].map((end) => plusConstant(end, offset as number));
   return {
@@ -228,7 +234,7 @@ export function firstItemSubstitution(segment: ArraySegment): Substitution {
     const made = own.map(({ sort }, i) =>
       declare(sort, (world) => items(world)[0]?.[i] ?? defaultDatumOfSort(sort)),
     );
-    const first = substitution(
+    const first = makeSubstitution(
       own,
       made.map((one) => one.of()),
     );
@@ -242,13 +248,13 @@ export function firstItemSubstitution(segment: ArraySegment): Substitution {
         ? [1, -1].find((sign) => order[0] === times(own[0]!, sign))
         : undefined;
     const hint = step
-      ? not(and(first(guard), substitution(own, [plusConstant(made[0]!.of(), -step)])(guard)))
+      ? not(and(first(guard), makeSubstitution(own, [plusConstant(made[0]!.of(), -step)])(guard)))
       : TRUE;
     const triggers = made.map((one) => [one.of()]);
     for (const one of made) one.symbol.state(and(forall(parameters, fact, triggers), hint));
     return made;
   });
-  return substitution(
+  return makeSubstitution(
     own,
     symbols.map((one) => one.of()),
   );
@@ -271,7 +277,7 @@ export function segmentItemCount(segment: ArraySegment): Term {
   const hasItem = main === undefined ? and(equals(element, ZERO), exists(rest, guard)) : exists(rest, guard);
   const set = setComprehension(element, hasItem, within);
   noteSolverDifficulty("count", set);
-  const distinct = setSize(set);
+  const distinct = setCardinality(set);
   if (rest.length === 0) return ite(when, distinct, ZERO);
   // A set that was there before is counted whole, also beyond the span.
   const isWhole = within === undefined || hasItem === isSetMember(element, set);
@@ -298,7 +304,7 @@ function withRepeats(distinct: Term, guard: Term, own: readonly Term[], rest: re
       };
       const one = own.map((_, i) => witness(0, i));
       const other = own.map((binder, i) => (rest.includes(binder) ? witness(1, i) : one[i]!));
-      const [first, second] = [one, other].map((values) => substitution(own, values)(guard));
+      const [first, second] = [one, other].map((values) => makeSubstitution(own, values)(guard));
       const hasRepeat = and(first!, second!, not(tuplesEqual(one, other)), lessThan(ZERO, distinct));
       const fact = and(atMost(distinct, made.of()), or(equals(distinct, made.of()), hasRepeat));
       made.symbol.state(forall(parameters, fact, [[made.of()]]));

@@ -9,13 +9,13 @@ import { SymbolicArray } from "./list.ts";
 import { type MissingFieldCallback, SymbolicRecord } from "./record.ts";
 import {
   type ArraySegment,
+  arraySegmentOverSpan,
   binderVariablesOf,
   existsSatisfyingValues,
-  segmentOverSpan,
   withFreshBinders,
 } from "./segment.ts";
 import {
-  activeCaseSatisfies,
+  activeUnionCaseSatisfies,
   firstMatchingValue,
   javaScriptTypeOf,
   type NonUnionValue,
@@ -37,7 +37,7 @@ export abstract class TermTupleShape {
 
   /** Whether a value has this shape. */
   fits(value: Value): Term {
-    return activeCaseSatisfies(value, (one) => this.fitsSingle(one));
+    return activeUnionCaseSatisfies(value, (one) => this.fitsSingle(one));
   }
 
   /** The terms of a value that fits. */
@@ -303,7 +303,7 @@ export class SequenceShape extends ArrayShape {
 
   itemsOf(whole: Term): ArraySegment {
     const { theory } = this;
-    const all = segmentOverSpan({ low: ZERO, high: theory.length(whole) }, (i) =>
+    const all = arraySegmentOverSpan({ low: ZERO, high: theory.length(whole) }, (i) =>
       this.item.inflate(theory.at(whole, i)),
     );
     return { ...all, whole, shape: this };

@@ -8,7 +8,7 @@ import { ArrayShape, defaultTermOfSort, splitTermsByShapes, type TermTupleShape 
 import type { NonUnionValue } from "./value.ts";
 
 /** Arrays of at most `most` items, as their length and the terms of that many items. */
-export class ShortArrayShape extends ArrayShape {
+export class BoundedLengthArrayShape extends ArrayShape {
   readonly sorts: readonly Sort[];
   readonly key: string;
   readonly #items: readonly TermTupleShape[];

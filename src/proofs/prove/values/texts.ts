@@ -2,9 +2,9 @@
 
 import { defineSymbols } from "../logic/definitions.ts";
 import { equals, not } from "../logic/formulas.ts";
-import { declareTemplateInverses } from "../logic/names.ts";
+import { declareStringTemplateInverses } from "../logic/names.ts";
 import { forall } from "../logic/quantifiers.ts";
-import { MAX_POSSIBLE_VALUES, possibleValues } from "../logic/sums.ts";
+import { MAX_POSSIBLE_VALUES, possibleTermValues } from "../logic/sums.ts";
 import { freshVariable, literal, type SymbolMeaning, Term, TRUE } from "../logic/term.ts";
 import { SymbolicFunction } from "./callable.ts";
 import { refuseToProve } from "./execution.ts";
@@ -58,7 +58,8 @@ export function concatenateAsString(parts: readonly Value[]): Value {
   const open = parts.filter((part) => part.literal === undefined);
   if (open.length === 0) return literal(parts.map((part) => part.literal).join(""));
   if (
-    open.reduce((count, part) => count * (possibleValues(part)?.length ?? Infinity), 1) <= MAX_POSSIBLE_VALUES
+    open.reduce((count, part) => count * (possibleTermValues(part)?.length ?? Infinity), 1) <=
+    MAX_POSSIBLE_VALUES
   )
     return caseSplitOnTerm(open[0]!, (value) =>
       concatenateAsString(parts.map((part) => (part === open[0] ? value : part))),
@@ -73,7 +74,7 @@ export function concatenateAsString(parts: readonly Value[]): Value {
     const made = own.of(...variables);
     if (isFilled) own.symbol.state(forall(variables, not(equals(made, literal(""))), [[made]]));
     const inverses = sorts.every((sort) => sort === "Int")
-      ? declareTemplateInverses(own.symbol, textsIn(parts))
+      ? declareStringTemplateInverses(own.symbol, textsIn(parts))
       : [];
     for (const [i, inverse] of inverses.entries())
       own.symbol.state(forall(variables, equals(inverse.of(made), variables[i]!), [[made]]));

@@ -146,7 +146,7 @@ function union(all: readonly UnionCase[]): Value {
 }
 
 /** `yes` where `condition` holds, and `no` elsewhere. */
-export function mergeValues(condition: Term, yes: Value, no: Value): Value {
+export function mergeValuesByCondition(condition: Term, yes: Value, no: Value): Value {
   if (condition === TRUE || yes === no) return yes;
   if (condition === FALSE || yes === UNREACHABLE_VALUE) return no;
   if (no === UNREACHABLE_VALUE) return yes;
@@ -169,7 +169,10 @@ function mergeAlike(condition: Term, yes: NonUnionValue, no: NonUnionValue): Non
 export const firstMatchingValue = (
   choices: readonly { readonly when: Term; readonly value: Value }[],
 ): Value =>
-  choices.reduceRight<Value>((rest, { when, value }) => mergeValues(when, value, rest), UNREACHABLE_VALUE);
+  choices.reduceRight<Value>(
+    (rest, { when, value }) => mergeValuesByCondition(when, value, rest),
+    UNREACHABLE_VALUE,
+  );
 
 export function substituteInValue(value: Value, replace: Substitution): Value {
   if (value instanceof Term) return replace(value);
@@ -209,7 +212,7 @@ export function mapUnionCases(value: Value, code: (single: NonUnionValue) => Val
 /** Runs both sides of a conditional expression, and merges their results. */
 export function runBothBranches(condition: Term, yes: () => Value, no: () => Value): Value {
   const test = simplifyGiven(condition, symbolicExecution.path);
-  return mergeValues(
+  return mergeValuesByCondition(
     test,
     runUnderCondition(test, yes, UNREACHABLE_VALUE),
     runUnderCondition(not(test), no, UNREACHABLE_VALUE),
@@ -217,22 +220,22 @@ export function runBothBranches(condition: Term, yes: () => Value, no: () => Val
 }
 
 /** Whether the case that applies passes `test`. */
-export const activeCaseSatisfies = (value: Value, test: (single: NonUnionValue) => Term): Term =>
+export const activeUnionCaseSatisfies = (value: Value, test: (single: NonUnionValue) => Term): Term =>
   or(...unionCasesOf(value).map(({ when, value }) => and(when, test(value))));
 
 /** Whether a value counts as true in a condition. */
 export const isTruthy = (value: Value): Term =>
-  activeCaseSatisfies(value, (single) => {
+  activeUnionCaseSatisfies(value, (single) => {
     if (!(single instanceof Term)) return single?.truth() ?? FALSE;
     return single.sort === "Bool" ? single : not(equals(single, single.sort === "Int" ? ZERO : literal("")));
   });
 
 export const isNullish = (value: Value): Term =>
-  activeCaseSatisfies(value, (single) => literal(single === null || single === undefined));
+  activeUnionCaseSatisfies(value, (single) => literal(single === null || single === undefined));
 
 /** Whether a value is exactly `term`. */
 export const valueEqualsTerm = (value: Value, term: Term): Term =>
-  activeCaseSatisfies(value, (single) => {
+  activeUnionCaseSatisfies(value, (single) => {
     if (javaScriptTypeOf(single) !== javaScriptTypeOf(term)) return FALSE;
     return single instanceof Term
       ? equals(single, term)
@@ -287,5 +290,5 @@ export const requireConstantString = (value: Value): string =>
   ).literal as string;
 
 /** The value with the current contents of each part of the state in its place. */
-export const snapshotDrafts = (value: Value): Value =>
+export const resolveDraftsToValues = (value: Value): Value =>
   mapUnionCases(value, (single) => (single instanceof SymbolicObject ? single.contents() : single));

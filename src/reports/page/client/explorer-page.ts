@@ -4,10 +4,10 @@
  */
 
 import {
-  type ChoicePath,
   DEFAULT_PROPERTIES_WILDCARD,
   type ExplorerPage,
   PAGE_DATA_ELEMENT_ID,
+  type StepIndexPath,
 } from "../page-data.ts";
 import { h } from "./dom.ts";
 import { EnabledStepsPanel } from "./moves-panel.ts";
@@ -19,7 +19,7 @@ import { TraceViewer } from "./viewer.ts";
 
 /** The page's state: the path, the selected step, and the watched property. */
 interface Position {
-  readonly way: ChoicePath;
+  readonly way: StepIndexPath;
   readonly at: number;
   readonly watched: string;
 }
@@ -31,7 +31,7 @@ const model = JSON.parse(document.getElementById(PAGE_DATA_ELEMENT_ID)!.textCont
 
 let position: Position = readAddress();
 /** The path to the state whose enabled steps are shown. */
-let enabledAt: ChoicePath = position.way;
+let enabledAt: StepIndexPath = position.way;
 /** Numbers the requests. Responses can arrive in any order, and only the latest request counts. */
 let lastQuestion = 0;
 

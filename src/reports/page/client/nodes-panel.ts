@@ -1,19 +1,19 @@
 /** The panel for a library's nodes: each log as a row of cells below the others, what the nodes have stored, and the requests. */
 
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import { methodOfEntry } from "../../../specifications/refine/observed.ts";
 import { printJson } from "../../../systems/nodes/calls/print-json.ts";
 import type { LocalState } from "../../../systems/nodes/calls/values.ts";
 import type { Json } from "../../../systems/nodes/hosts/host.ts";
 import {
   type ClusterState,
+  clusterMembersText,
   conflictsWithCommittedEntry,
+  type DisplayedLogEntry,
+  displayedLogEntriesOf,
   hasNodeFailed,
   isNodeUp,
-  type LogCell,
-  logCellsOf,
   logEntryText,
-  membersText,
 } from "../shown-nodes.ts";
 import { type DomChild, h, joinClassNames } from "./dom.ts";
 import type { DisplayedPath } from "./story.ts";
@@ -51,20 +51,20 @@ export class NodesPanel {
 }
 
 function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
-  const logs = state.nodes.map((_, node) => logCellsOf(state, node));
+  const logs = state.nodes.map((_, node) => displayedLogEntriesOf(state, node));
   const isDisputed = disputeAmong(state, logs);
   const indices = [
     ...Array(Math.max(state.ado.committed.length, ...logs.map(({ length }) => length))).keys(),
   ];
   const rows = state.nodes.map((local, node) => {
-    const was = logCellsOf(before, node);
+    const was = displayedLogEntriesOf(before, node);
     return h(
       "tr",
       {},
       h(
         "th",
         { scope: "row" },
-        showOwner(node),
+        roundOwnerText(node),
         " ",
         ...statusTags(local),
         h("small", {}, facts(local, logs[node]!.length)),
@@ -93,9 +93,9 @@ function logsTable(state: ClusterState, before: ClusterState): HTMLElement {
 }
 
 /** Whether a cell is one of two different entries that are committed at its index. */
-type Dispute = (cell: LogCell, index: number) => boolean;
+type Dispute = (cell: DisplayedLogEntry, index: number) => boolean;
 
-function disputeAmong(state: ClusterState, logs: readonly (readonly LogCell[])[]): Dispute {
+function disputeAmong(state: ClusterState, logs: readonly (readonly DisplayedLogEntry[])[]): Dispute {
   return ({ isCommitted }, index) =>
     isCommitted &&
     logs.some(
@@ -104,7 +104,7 @@ function disputeAmong(state: ClusterState, logs: readonly (readonly LogCell[])[]
 }
 
 function cellBox(
-  { entry, isCommitted, isCompacted }: LogCell,
+  { entry, isCommitted, isCompacted }: DisplayedLogEntry,
   { isChanged, isWrong }: { isChanged: boolean; isWrong: boolean },
 ): HTMLElement {
   const standing = isCompacted ? "compacted" : isCommitted ? "committed" : undefined;
@@ -143,15 +143,19 @@ function facts(local: LocalState, cells: number): string {
   return Object.entries(fields)
     .filter(([name, value]) => !isDrawn(name, value))
     .map(
-      ([name, value]) => (name === "members" && membersText(local)) || `${name} ${printJson(value as Json)}`,
+      ([name, value]) =>
+        (name === "members" && clusterMembersText(local)) || `${name} ${printJson(value as Json)}`,
     )
     .join("; ");
 }
 
 /** A row for the committed log of the whole run, if no node shows all of it as committed any more. */
-function earlierCommits(state: ClusterState, logs: readonly (readonly LogCell[])[]): HTMLElement | null {
+function earlierCommits(
+  state: ClusterState,
+  logs: readonly (readonly DisplayedLogEntry[])[],
+): HTMLElement | null {
   const { committed } = state.ado;
-  const shows = (cells: readonly LogCell[]): boolean =>
+  const shows = (cells: readonly DisplayedLogEntry[]): boolean =>
     committed.every(
       (entry, i) => cells[i]?.isCommitted && logEntryText(cells[i].entry) === logEntryText(entry),
     );
@@ -185,7 +189,7 @@ function requestList({ requests }: ClusterState): HTMLElement[] {
 function storedLines({ _host: { node, stored } }: LocalState, before: LocalState): HTMLElement[] {
   return Object.entries(stored).map(([key, value]) => {
     const isChanged = JSON.stringify(before._host.stored[key]) !== JSON.stringify(value);
-    const path = h("span", { class: "path" }, `${showOwner(node)} ${key}`);
+    const path = h("span", { class: "path" }, `${roundOwnerText(node)} ${key}`);
     return h("li", {}, path, " ", isChanged ? h("ins", {}, printJson(value)) : printJson(value));
   });
 }

@@ -1,22 +1,22 @@
 /** The requests that the explorer's page sends to its server. */
 
-import type { ChoicePath, EnabledStepList, PathDescription, ReplayedTracePath } from "../page-data.ts";
+import type { EnabledStepList, PathDescription, ReplayedTracePath, StepIndexPath } from "../page-data.ts";
 
 /** A request failed. The message is the server's, if it answered. */
 export class Refused extends Error {
   override readonly name = "Refused";
 }
 
-export const fetchPathDescription = (way: ChoicePath, watched: string): Promise<PathDescription> =>
+export const fetchPathDescription = (way: StepIndexPath, watched: string): Promise<PathDescription> =>
   ask(`story?${query(way, watched)}`);
 
-export const fetchEnabledSteps = (way: ChoicePath, watched: string): Promise<EnabledStepList> =>
+export const fetchEnabledSteps = (way: StepIndexPath, watched: string): Promise<EnabledStepList> =>
   ask(`moves?${query(way, watched)}`);
 
 export const fetchTracePath = (file: Blob): Promise<ReplayedTracePath> =>
   ask("trace", { method: "POST", body: file });
 
-function query(way: ChoicePath, watched: string): string {
+function query(way: StepIndexPath, watched: string): string {
   return String(new URLSearchParams({ way: way.join("."), watched }));
 }
 

@@ -1,7 +1,7 @@
 /** Shows the whole concrete state as tables, and highlights what the step changed. */
 
 import type { PrintedField } from "../../../modelling/schema/fields.ts";
-import { arrangeFieldsInTables, type FieldTable } from "../field-tables.ts";
+import { arrangeFieldsInTables, type StateFieldTable } from "../field-tables.ts";
 import { type StateDifference, stateDifferencesAtStep } from "./differences.ts";
 import { type DomChild, h, joinClassNames } from "./dom.ts";
 import { valueChangeElements } from "./step-panel.ts";
@@ -49,7 +49,7 @@ const NODES_PERCENT = 72;
 type Fields = ReadonlyMap<string, PrintedField>;
 type Changes = ReadonlyMap<string, StateDifference>;
 
-function arrayTable({ columns, rows }: FieldTable, fields: Fields, changes: Changes): HTMLElement {
+function arrayTable({ columns, rows }: StateFieldTable, fields: Fields, changes: Changes): HTMLElement {
   const head = h("tr", {}, h("td", {}), ...columns.map((column) => h("th", { scope: "col" }, column)));
   const widths = columns.map(() => {
     const column = h("col");

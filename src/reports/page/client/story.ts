@@ -4,10 +4,10 @@ import type { PrintedField } from "../../../modelling/schema/fields.ts";
 import { type GroupedTraceRow, groupStepsIntoRows } from "../../../verdicts/trace/call-rows.ts";
 import { loopMarkerLines } from "../../../verdicts/trace/describe-loop.ts";
 import {
-  type DocumentedState,
   type DocumentedStep,
   type FirstState,
   firstStateLabel,
+  type StateWithDisplayDetails,
 } from "../../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../../verdicts/trace/trace-document.ts";
 import { type StepPropertyStatus, violatedPropertyStatus } from "../page-data.ts";
@@ -23,7 +23,7 @@ interface Suspicion {
 const CONTRADICTIONS = ["one-leader", "agreement", "refines-ado"];
 
 export class DisplayedPath {
-  readonly first: DocumentedState & Pick<FirstState, "isAssumed" | "chosen">;
+  readonly first: StateWithDisplayDetails & Pick<FirstState, "isAssumed" | "chosen">;
   readonly steps: readonly DocumentedStep[];
   /** The names of the nodes. */
   readonly nodes: readonly string[];
@@ -37,7 +37,7 @@ export class DisplayedPath {
 
   /** @param marks indexed by the number of steps taken; a state need not have one */
   constructor(
-    { first, steps }: { first: DocumentedState; steps: readonly DocumentedStep[] },
+    { first, steps }: { first: StateWithDisplayDetails; steps: readonly DocumentedStep[] },
     nodes: readonly string[],
     marks: readonly (StepPropertyStatus | null)[],
   ) {
@@ -111,7 +111,7 @@ export class DisplayedPath {
   }
 
   /** The state after `at` steps. */
-  stateAt(at: number): DocumentedState {
+  stateAt(at: number): StateWithDisplayDetails {
     return this.stepAt(at) ?? this.first;
   }
 
@@ -145,6 +145,6 @@ export class DisplayedPath {
   }
 }
 
-function fieldsOf({ fields }: DocumentedState): Map<string, PrintedField> {
+function fieldsOf({ fields }: StateWithDisplayDetails): Map<string, PrintedField> {
   return new Map(fields.map((field) => [field.path, field]));
 }

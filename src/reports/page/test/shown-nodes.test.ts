@@ -6,8 +6,8 @@ import {
   type ClusterState,
   clusterMilestonesByStep,
   committedPositions,
+  displayedLogEntriesOf,
   earlierConflictingStep,
-  logCellsOf,
 } from "../shown-nodes.ts";
 
 const [a, b] = [
@@ -24,11 +24,11 @@ function cluster(committed: Entry[], ...seen: (Observation | undefined)[]): Clus
 }
 
 test("a node's log is drawn with its compacted entries first, and is not drawn if there are 2^40 of them", () => {
-  expect(logCellsOf(cluster([a], { compacted: 1, log: [b] }), 0)).toEqual([
+  expect(displayedLogEntriesOf(cluster([a], { compacted: 1, log: [b] }), 0)).toEqual([
     { entry: a, isCommitted: true, isCompacted: true },
     { entry: b, isCommitted: false, isCompacted: false },
   ]);
-  expect(logCellsOf(cluster([a], { compacted: 2 ** 40, log: [b] }), 0)).toEqual([]);
+  expect(displayedLogEntriesOf(cluster([a], { compacted: 2 ** 40, log: [b] }), 0)).toEqual([]);
 });
 
 test("two conflicting entries that are committed at the same index are both shown as committed", () => {

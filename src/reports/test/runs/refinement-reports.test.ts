@@ -19,7 +19,7 @@ import {
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { documentTrace } from "../../../verdicts/trace/document-trace.ts";
 import { replay } from "../../../verdicts/trace/replay.ts";
-import { extractLossCheckCommand } from "../../traces/loss-command.ts";
+import { extractDataLossCheckCommand } from "../../traces/loss-command.ts";
 
 const at = (round: number, index: number): Position => ({ round, index });
 const round = (number: number, parent: Position, methods: string[], committed = -1, owner = 0): Round => ({
@@ -286,7 +286,7 @@ describe("the command that looks for a loss", () => {
   test("repeats the check with that property alone", () => {
     const repeat =
       "muchado check 'a --skip b.ts' --bound n=3 --property refines-ado --skip 'is safe' --reduce all";
-    expect(extractLossCheckCommand(reason, repeat)).toEqual({
+    expect(extractDataLossCheckCommand(reason, repeat)).toEqual({
       reason: { ...reason, explanation: ["It happened."] },
       lines: [
         "  look for a loss (it may take larger bounds): muchado check 'a --skip b.ts' --bound n=3 --reduce all --property keeps-commits",
@@ -295,6 +295,9 @@ describe("the command that looks for a loss", () => {
   });
 
   test("is left to the explanation after a random run", () => {
-    expect(extractLossCheckCommand(reason, "muchado simulate a.ts --seed 1")).toEqual({ reason, lines: [] });
+    expect(extractDataLossCheckCommand(reason, "muchado simulate a.ts --seed 1")).toEqual({
+      reason,
+      lines: [],
+    });
   });
 });

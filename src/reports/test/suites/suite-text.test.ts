@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { Run } from "../../../verdicts/judge/run.ts";
 import { suiteOutcomeText } from "../../pipeline/ci-text.ts";
-import { needsOnlyTableRow } from "../../suites/suite-table.ts";
+import { canOmitRunReport } from "../../suites/suite-table.ts";
 import { type FinishedSuiteResults, suiteText } from "../../suites/suite-text.ts";
 import { createTerminalStyler } from "../../text/paint.ts";
 import { fairReport, ILL, run } from "../fixtures/pipeline-reports.ts";
@@ -108,7 +108,7 @@ describe("a run's row in the table of a suite", () => {
     { vacuous: ["nothing happens"] },
     { warnings: ["too few"] },
   ])("is followed by a full report if the run has %o", (differences) => {
-    expect([needsOnlyTableRow(run()), needsOnlyTableRow(run(differences))]).toEqual([true, false]);
+    expect([canOmitRunReport(run()), canOmitRunReport(run(differences))]).toEqual([true, false]);
   });
 });
 

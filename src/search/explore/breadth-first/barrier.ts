@@ -3,11 +3,11 @@
 import { growVisitedTableShare } from "../kernel/grow-table.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
-  bytesUsed,
-  MAX_DEPTH,
+  MAX_SEARCH_DEPTH,
   SearchControlIndex,
   type SearchMemory,
   StopReason,
+  searchMemoryBytesUsed,
   stopSearch,
 } from "../kernel/search-memory.ts";
 import { DiskSpiller } from "../kernel/spill.ts";
@@ -20,13 +20,13 @@ import {
 import { growTupleSlots, isTupleDictionaryCrowded } from "../kernel/tuple-dictionary.ts";
 import { CACHE_LINE_WORDS } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
-import type { Limits } from "./limits.ts";
+import type { SearchLimits } from "./limits.ts";
 
 export interface BarrierOptions {
   readonly memory: SearchMemory;
   /** The index of this worker. */
   readonly worker: number;
-  readonly limits: Limits;
+  readonly limits: SearchLimits;
   /** Waiting successors are dropped once the reason to stop is at least this `StopReason`. */
   readonly dropsFrom: number;
   readonly activity: WorkerActivity;
@@ -226,7 +226,10 @@ export class Barrier {
   #growDictionaries(): void {
     const { memory, limits } = this.#options;
     for (const store of memory.tuples)
-      if (isTupleDictionaryCrowded(store) && !growTupleSlots(store, limits.maxBytes - bytesUsed(memory)))
+      if (
+        isTupleDictionaryCrowded(store) &&
+        !growTupleSlots(store, limits.maxBytes - searchMemoryBytesUsed(memory))
+      )
         stopSearch(memory, StopReason.memory);
   }
 
@@ -263,6 +266,6 @@ export class Barrier {
     }
     const depth = ++control[SearchControlIndex.depth]!;
     levels[depth + 1] = control[SearchControlIndex.levelEnd] = end;
-    if (depth >= Math.min(limits.maxDepth, MAX_DEPTH)) stopSearch(memory, StopReason.depth);
+    if (depth >= Math.min(limits.maxDepth, MAX_SEARCH_DEPTH)) stopSearch(memory, StopReason.depth);
   }
 }

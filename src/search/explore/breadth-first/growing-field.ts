@@ -4,8 +4,8 @@
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { type SizeMeasuredField, sizeGaugeOf } from "../../../modelling/schema/sizes.ts";
-import { readState } from "../kernel/read-state.ts";
+import { packedSizeMeasurerOf, type SizeMeasuredField } from "../../../modelling/schema/sizes.ts";
+import { readStoredState } from "../kernel/read-state.ts";
 import { SearchControlIndex, type SearchMemory, STATES_PER_BLOCK } from "../kernel/search-memory.ts";
 
 /** A part of the state whose size kept rising, or a number that kept falling, up to the newest level. */
@@ -99,7 +99,7 @@ function extentsIn(
   const { fill, levels } = memory;
   const extents = new Map<SizeMeasuredField, (Extent | undefined)[]>();
   const state = new Int32Array(memory.words);
-  const gauge = sizeGaugeOf(root, MIN_ROOM);
+  const gauge = packedSizeMeasurerOf(root, MIN_ROOM);
   if (gauge === undefined) return extents;
   for (const [i, depth] of depths.entries()) {
     const note = (measure: SizeMeasuredField, size: number): void => {
@@ -112,7 +112,7 @@ function extentsIn(
     const stride = Math.max(1, Math.floor((end - start) / samples));
     for (let index = start; index < end; index += stride) {
       if (index % STATES_PER_BLOCK >= fill[Math.floor(index / STATES_PER_BLOCK)]!) continue;
-      gauge(readState(memory, index, state), address, note);
+      gauge(readStoredState(memory, index, state), address, note);
     }
   }
   return extents;

@@ -9,7 +9,7 @@ const FULL = 0.6;
 const MAX_CALLS = 32;
 const MAX_PROPERTY_CALLS = 64;
 
-export class HeapWatch {
+export class HeapExhaustionGuard {
   readonly #forget: () => void;
   #calls = 0;
   #propertyCalls = 0;

@@ -1,6 +1,6 @@
 /** The limits at which a search stops. */
 
-export interface Limits {
+export interface SearchLimits {
   /** Stop soon after more states than this are known; a batch or two may be added. */
   readonly maxStates: number;
   /** Stop before states at this depth are expanded. */

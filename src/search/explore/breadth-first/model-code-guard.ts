@@ -4,7 +4,7 @@ import { Abandoned } from "../../../modelling/model/abandoned.ts";
 import { runWithPurityGuards } from "../../../modelling/model/audit/audit.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
-import type { Kernel } from "../kernel/kernel.ts";
+import type { SearchKernel } from "../kernel/kernel.ts";
 import { type SearchMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
 import type { PropertyChecks } from "../properties/property-checks.ts";
 import { type ModelError, modelErrorOf } from "../steps/model-error.ts";
@@ -14,14 +14,14 @@ import { stopReasonOfError } from "./reason-to-stop.ts";
 /** The parts of a worker that a guard stops, or asks where an error arose. */
 interface GuardedWorker {
   readonly memory: SearchMemory;
-  readonly kernel: Kernel;
+  readonly kernel: SearchKernel;
   readonly checks: PropertyChecks;
   readonly activity: WorkerActivity;
   /** The depth of the successors that are being found. */
   readonly newDepth: () => number;
 }
 
-export class ModelCodeGuard {
+export class ModelExceptionGuard {
   /** The first error for which the model is to blame. */
   fault: ModelError | undefined;
   readonly #instance: Instance;

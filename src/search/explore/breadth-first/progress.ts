@@ -2,11 +2,11 @@
 
 import { type Instance, internedTypes } from "../../../modelling/model/instance.ts";
 import {
-  bytesUsed,
   currentLevelBlockRange,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
+  searchMemoryBytesUsed,
 } from "../kernel/search-memory.ts";
 import type { SearchReport } from "./report.ts";
 
@@ -25,7 +25,7 @@ export interface Progress {
 }
 
 /** The progress of the search in `memory`, including what was found `earlier`. */
-export function progressOf(
+export function searchProgressOf(
   instance: Instance,
   memory: SearchMemory,
   earlier: SearchReport | undefined,
@@ -38,7 +38,7 @@ export function progressOf(
     transitions: [...transitions, ...(earlier?.fired ?? [])].reduce((sum, count) => sum + count, 0),
     depth: Math.max(0, control[SearchControlIndex.depth]!),
     frontier: Math.max(0, end - start - control[SearchControlIndex.taken]!) * STATES_PER_BLOCK,
-    bytes: bytesUsed(memory, internedTypes(instance)),
+    bytes: searchMemoryBytesUsed(memory, internedTypes(instance)),
     ...(growing !== undefined && { growing }),
   };
 }

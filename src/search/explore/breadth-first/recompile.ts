@@ -1,7 +1,7 @@
 /** Decides whether a search begins again with a kernel that is compiled for how bodies use their drafts. */
 
 import { endElementWriteWatchIfDue } from "../../../modelling/model/audit/row-watch.ts";
-import { packedStepsFactoryOf } from "../../../modelling/model/generated-parts.ts";
+import { packedSuccessorFactoryOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 
@@ -35,7 +35,7 @@ export function isKernelOutdated(
   provided: AccessPatterns,
   { states, tracksReads }: { readonly states: number; readonly tracksReads: boolean },
 ): boolean {
-  const runsBodies = packedStepsFactoryOf(instance) === undefined;
+  const runsBodies = packedSuccessorFactoryOf(instance) === undefined;
   if (runsBodies && endElementWriteWatchIfDue(instance, states)) return true;
   return shouldRecompile({ seen: instance.accessPatterns, provided }, states, tracksReads);
 }

@@ -5,22 +5,22 @@ import { qualifiedEventName } from "../../../modelling/model/property.ts";
 import type { AccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import type { DeadValueRuleRefutation } from "../dead/rules.ts";
 import {
-  detailCountKey,
-  type Findings,
-  leastFindings,
-  terminalCountKey,
-  VIEW_COMPARED_KEY,
+  shallowestFindingPerProperty,
+  stepDetailCountKey,
+  terminalStateCountKey,
+  VIEW_COMPARISON_COUNT_KEY,
+  type ViolationsAndWitnesses,
 } from "../properties/finding.ts";
 import { type IndependenceObservations, mergeIndependenceObservations } from "../reduce/stubborn.ts";
 import type { ModelError } from "../steps/model-error.ts";
 
-type Events = Findings["events"];
+type Events = ViolationsAndWitnesses["events"];
 
 /** What one worker found; it can be sent between threads. */
 export interface SearchReport {
   /** Steps by transition, in the order of the instance's. */
   readonly fired: readonly number[];
-  readonly findings: Findings;
+  readonly findings: ViolationsAndWitnesses;
   readonly fault: ModelError | undefined;
   /** Under partial-order reduction, the dependence observed so far. */
   readonly order: IndependenceObservations | undefined;
@@ -38,10 +38,10 @@ export interface SearchReport {
 }
 
 /** Merges the reports of the workers, and keeps the least finding of each property. */
-export function mergeReports(instance: Instance, reports: readonly SearchReport[]): SearchReport {
+export function mergeSearchReports(instance: Instance, reports: readonly SearchReport[]): SearchReport {
   const faults = reports.flatMap(({ fault }) => fault ?? []);
   const all = (kind: "violations" | "witnesses") =>
-    leastFindings(
+    shallowestFindingPerProperty(
       instance,
       reports.flatMap(({ findings }) => findings[kind]),
     );
@@ -108,21 +108,23 @@ export function splitEventCounts(
     });
   });
   const ends = propertiesNamed(instance, asked).flatMap(([name, { kind }]) =>
-    kind === "atEnd" ? [[name, events[terminalCountKey(name)] ?? 0] as const] : [],
+    kind === "atEnd" ? [[name, events[terminalStateCountKey(name)] ?? 0] as const] : [],
   );
-  const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(detailCountKey(""));
+  const isTold = ([event]: readonly [string, number]): boolean => event.startsWith(stepDetailCountKey(""));
   // A snapshot also has counts for `atEnd` properties that are not being checked.
   const otherKeys = new Set([
-    VIEW_COMPARED_KEY,
-    ...instance.properties.map(([name]) => terminalCountKey(name)),
+    VIEW_COMPARISON_COUNT_KEY,
+    ...instance.properties.map(([name]) => terminalStateCountKey(name)),
   ]);
   const counted = Object.entries(events).filter((entry) => !isTold(entry) && !otherKeys.has(entry[0]));
   const told = Object.entries(events).filter(isTold);
   return {
     events: sumEventCounts([Object.fromEntries(counted), ...outcomes]),
     ends: Object.fromEntries(ends),
-    told: Object.fromEntries(told.map(([event, count]) => [event.slice(detailCountKey("").length), count])),
-    hasCompared: (events[VIEW_COMPARED_KEY] ?? 0) > 0,
+    told: Object.fromEntries(
+      told.map(([event, count]) => [event.slice(stepDetailCountKey("").length), count]),
+    ),
+    hasCompared: (events[VIEW_COMPARISON_COUNT_KEY] ?? 0) > 0,
   };
 }
 

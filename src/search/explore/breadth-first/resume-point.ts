@@ -6,7 +6,7 @@ import type { SearchReport } from "./report.ts";
 type Totals = Omit<SearchReport["settled"], "unsettled">;
 
 /** It tracks nothing unless the search can be resumed. */
-export class ResumePoint {
+export class ResumePointTracker {
   readonly #isKept: boolean;
   readonly #count: () => Totals;
   /** Blocks that must be expanded first. */

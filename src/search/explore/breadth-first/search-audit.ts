@@ -6,16 +6,20 @@ import {
   ModelCodeAudit,
   type StateAtDepth,
 } from "../../../modelling/model/audit/audit.ts";
-import { actionBreach, BREACH_MESSAGES, type Breach } from "../../../modelling/model/audit/breach.ts";
+import {
+  actionPurityError,
+  type Breach,
+  PURITY_BREACH_MESSAGES,
+} from "../../../modelling/model/audit/breach.ts";
 import {
   DeterminismCheck,
   findInvariantDivergence,
   findStepDivergence,
 } from "../../../modelling/model/audit/nondeterminism.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../modelling/schema/drafts/alarm.ts";
 import { countStates, SearchControlIndex, type SearchMemory, StopReason } from "../kernel/search-memory.ts";
-import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../steps/enabled-steps.ts";
 import { successorsUnlessThrown } from "../steps/sample.ts";
 import { isOutOfTime } from "./out-of-time.ts";
 import { visitedStates } from "./visited-states.ts";
@@ -38,7 +42,7 @@ export class SearchAudit extends ModelCodeAudit {
   readonly #instance: Instance;
   readonly #options: Options;
   readonly #onState: (reached: StateAtDepth) => void;
-  #steps: EnabledSteps | undefined;
+  #steps: EnabledStepEnumerator | undefined;
 
   constructor(
     instance: Instance,
@@ -89,7 +93,7 @@ export class SearchAudit extends ModelCodeAudit {
    */
   #requireSameAgain(wanted: AuditRequestedState, holds: boolean): void {
     const properties = holds ? this.#options.properties : [];
-    const change = runWithSignalsMuted(
+    const change = runDiscardingModelReports(
       () => this.#changeOfSteps(wanted) ?? findInvariantDivergence(this.#instance, wanted.state, properties),
     );
     if (change !== undefined) throw change;
@@ -97,13 +101,14 @@ export class SearchAudit extends ModelCodeAudit {
 
   #changeOfSteps({ state, hasSteps, fired }: AuditRequestedState): Breach | undefined {
     if (!hasSteps) return undefined;
-    this.#steps ??= new EnabledSteps(this.#instance);
+    this.#steps ??= new EnabledStepEnumerator(this.#instance);
     const taken = successorsUnlessThrown(this.#steps, state);
     if (taken === undefined) return undefined;
     // Partial-order reduction leaves steps out, so its counts cannot be compared.
     const counts = this.determinism && fired ? [...fired] : [];
     const other = counts.findIndex((count, i) => count !== taken.filter(({ action }) => action === i).length);
-    if (other >= 0) return actionBreach(this.#instance.transitions[other]!.name, BREACH_MESSAGES.differs);
+    if (other >= 0)
+      return actionPurityError(this.#instance.transitions[other]!.name, PURITY_BREACH_MESSAGES.differs);
     return findStepDivergence(this.#instance, state, taken);
   }
 }

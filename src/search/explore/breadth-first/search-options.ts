@@ -4,12 +4,12 @@ import type { StateReductionOptions } from "../kernel/merge-options.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import type { SearchMemory } from "../kernel/search-memory.ts";
 import type { IndependenceObservations } from "../reduce/stubborn.ts";
-import type { Limits } from "./limits.ts";
+import type { SearchLimits } from "./limits.ts";
 import type { SearchReport } from "./report.ts";
 
 export interface SearchOptions extends StateReductionOptions {
   readonly memory: SearchMemory;
-  readonly limits: Limits;
+  readonly limits: SearchLimits;
   /** Names of the properties to check. */
   readonly properties: readonly string[];
   /** The index of this worker. */

@@ -10,68 +10,73 @@ import { evictHashConsedIfFull } from "../../../modelling/schema/plain/hash-cons
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
 import { DeadValueProof } from "../dead/proof.ts";
 import { BlockQueue } from "../kernel/block-queue.ts";
-import { compileKernel, edgesToReportFor, type Kernel, type KernelListener } from "../kernel/kernel.ts";
+import {
+  compileKernel,
+  edgeReportingModeFor,
+  type KernelListener,
+  type SearchKernel,
+} from "../kernel/kernel.ts";
 import type { PartitionRouter } from "../kernel/partition-router.ts";
 import {
   allocateStateBlock,
-  bytesUsed,
   countStates,
-  isLevelWide,
+  isSearchLevelLarge,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
   StopReason,
+  searchMemoryBytesUsed,
   stopSearch,
   transitionCountIndex,
 } from "../kernel/search-memory.ts";
 import { type Interruptible, runToCompletion } from "../paths/interruptible.ts";
 import { PropertyChecks } from "../properties/property-checks.ts";
 import { StubbornSteps } from "../reduce/stubborn.ts";
-import { SymmetryWatch } from "../reduce/symmetry-watch.ts";
+import { SymmetryAssumptionMonitor } from "../reduce/symmetry-watch.ts";
 import { throwContractBreach } from "../steps/contract.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
 import { Barrier } from "./barrier.ts";
-import { HeapWatch } from "./heap.ts";
-import type { Limits } from "./limits.ts";
-import { ModelCodeGuard } from "./model-code-guard.ts";
+import { HeapExhaustionGuard } from "./heap.ts";
+import type { SearchLimits } from "./limits.ts";
+import { ModelExceptionGuard } from "./model-code-guard.ts";
 import { makeDeadlineTest, makePropertyAbortTest } from "./out-of-time.ts";
 import { isKernelOutdated } from "./recompile.ts";
 import type { SearchReport } from "./report.ts";
-import { ResumePoint } from "./resume-point.ts";
+import { ResumePointTracker } from "./resume-point.ts";
 import { SearchAudit } from "./search-audit.ts";
 import type { SearchOptions } from "./search-options.ts";
-import { TimeSlices } from "./time-slices.ts";
+import { SearchTimeSlicer } from "./time-slices.ts";
 
 /** How many early states, over all workers, have their steps run twice to check that bodies are deterministic. */
 const AUDITED_STATES = 4096;
 
 /** One worker's part of a search. The generated kernel expands the states, and calls back the methods of {@link KernelListener}. */
-export class Search implements KernelListener {
+export class SearchWorker implements KernelListener {
   readonly #instance: Instance;
   readonly #memory: SearchMemory;
-  readonly #limits: Limits;
+  readonly #limits: SearchLimits;
   readonly #isOverdue: (steps: number) => boolean;
   readonly #worker: number;
   readonly #queue: BlockQueue;
   readonly #barrier: Barrier;
   readonly #router: PartitionRouter | undefined;
-  readonly #kernel: Kernel;
+  readonly #kernel: SearchKernel;
   readonly #checks: PropertyChecks;
   readonly #audit: SearchAudit;
   readonly #activity: WorkerActivity;
   readonly #interned: readonly InternedType<unknown>[];
-  readonly #heap: HeapWatch;
+  readonly #heap: HeapExhaustionGuard;
   readonly #onPause: SearchOptions["onPause"];
-  readonly #resumePoint: ResumePoint;
-  readonly #symmetry: SymmetryWatch | undefined;
+  readonly #resumePoint: ResumePointTracker;
+  readonly #symmetry: SymmetryAssumptionMonitor | undefined;
   readonly #stubborn: StubbornSteps | undefined;
   readonly #proof: DeadValueProof | undefined;
   /** Bits that properties have read, except for stable invariants. */
   readonly #visible: Int32Array;
   /** The access patterns that the kernel was compiled for. */
   readonly #accessPatterns: AccessPatterns;
-  readonly #slices = new TimeSlices();
-  readonly #guard: ModelCodeGuard;
+  readonly #slices = new SearchTimeSlicer();
+  readonly #guard: ModelExceptionGuard;
   /** How many more states this worker expands twice. */
   #statesToAudit: number;
   /** The depth of the successors that are being found, which is one more than that of the states being expanded. */
@@ -103,7 +108,7 @@ export class Search implements KernelListener {
     this.#kernel = compileKernel(instance, {
       memory,
       listener: this,
-      edges: edgesToReportFor(propertiesNamed(instance, properties)),
+      edges: edgeReportingModeFor(propertiesNamed(instance, properties)),
       router,
       worker,
       dropsFrom,
@@ -119,7 +124,7 @@ export class Search implements KernelListener {
     });
     // The watch on symmetry must be made after the audit, whose constructor resets the sensors.
     if (groups.length > 0 && !options.isTrusting)
-      this.#symmetry = new SymmetryWatch(instance, options, this.#kernel);
+      this.#symmetry = new SymmetryAssumptionMonitor(instance, options, this.#kernel);
     this.#queue = new BlockQueue(memory, worker);
     this.#barrier = new Barrier({ memory, worker, limits, dropsFrom, activity: this.#activity, router });
     this.#checks = new PropertyChecks(
@@ -129,7 +134,7 @@ export class Search implements KernelListener {
       this.#activity,
       makePropertyAbortTest(options),
     );
-    this.#guard = new ModelCodeGuard(instance, {
+    this.#guard = new ModelExceptionGuard(instance, {
       memory,
       kernel: this.#kernel,
       checks: this.#checks,
@@ -137,12 +142,12 @@ export class Search implements KernelListener {
       newDepth: () => this.#newDepth,
     });
     this.#interned = internedTypes(instance);
-    this.#heap = new HeapWatch(() => {
+    this.#heap = new HeapExhaustionGuard(() => {
       this.#checks.forget();
       for (const type of this.#interned) type.forget();
     });
     this.#onPause = onPause;
-    this.#resumePoint = new ResumePoint(options.unsettled ?? [], onPause !== undefined, () => ({
+    this.#resumePoint = new ResumePointTracker(options.unsettled ?? [], onPause !== undefined, () => ({
       fired: [...this.#kernel.fired],
       events: this.#checks.events,
     }));
@@ -261,7 +266,7 @@ export class Search implements KernelListener {
       this.#stop(StopReason.restart);
     if (this.#isOverdue(steps)) this.#stop(StopReason.time);
     // A search in memory checks this limit when it allocates a block.
-    if (disk && bytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes)
+    if (disk && searchMemoryBytesUsed(this.#memory, this.#interned) > this.#limits.maxBytes)
       this.#stop(StopReason.memory);
     if (this.#barrier.isDue) this.#barrier.wait(true);
     this.#barrier.admitOthers();
@@ -291,7 +296,7 @@ export class Search implements KernelListener {
   /** Works on the current level until this worker has nothing left to do for now. */
   #beginLevel(): void {
     const depth = this.#memory.control[SearchControlIndex.depth]! + 1;
-    if (depth > this.#newDepth) this.#kernel.endLevel(isLevelWide(this.#memory));
+    if (depth > this.#newDepth) this.#kernel.endLevel(isSearchLevelLarge(this.#memory));
     this.#newDepth = depth;
     this.#shareStateMask();
     this.#continueLevel();

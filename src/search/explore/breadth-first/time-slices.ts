@@ -10,9 +10,9 @@ export const SEARCH_SLICE_MILLISECONDS = 100;
 const { uptime } = process;
 
 /** Milliseconds by a clock that the fake timers of a test do not stop. */
-export const realNow = (): number => 1000 * uptime();
+export const monotonicMilliseconds = (): number => 1000 * uptime();
 
-export class TimeSlices {
+export class SearchTimeSlicer {
   /** Whether the search has left its loop because the slice is over. */
   isOver = false;
   /** After so many milliseconds, a slice is broken off wherever it is. */
@@ -21,7 +21,7 @@ export class TimeSlices {
 
   /** Sets and returns {@link isOver}. */
   look(): boolean {
-    this.isOver = this.#end < Infinity && realNow() > this.#end;
+    this.isOver = this.#end < Infinity && monotonicMilliseconds() > this.#end;
     return this.isOver;
   }
 
@@ -31,7 +31,7 @@ export class TimeSlices {
    */
   *run<T>(work: Interruptible<T>): Interruptible<T> {
     for (;;) {
-      [this.isOver, this.#end] = [false, realNow() + SEARCH_SLICE_MILLISECONDS];
+      [this.isOver, this.#end] = [false, monotonicMilliseconds() + SEARCH_SLICE_MILLISECONDS];
       const { done, value } = runWithPatchedBuiltIns(() => withinTime(this.patience, () => work.next()));
       if (done) return value;
       yield;

@@ -1,7 +1,7 @@
 /** Lists the states of a search for its audit. */
 
 import type { StateAtDepth } from "../../../modelling/model/audit/audit.ts";
-import { readState } from "../kernel/read-state.ts";
+import { readStoredState } from "../kernel/read-state.ts";
 import {
   SearchControlIndex,
   type SearchMemory,
@@ -27,7 +27,7 @@ export function* visitedStates(memory: SearchMemory): Generator<StateAtDepth> {
         if (levels[middle]! <= block) low = middle;
         else high = middle - 1;
       }
-      yield { state: readState(memory, block * STATES_PER_BLOCK + offset), depth: low };
+      yield { state: readStoredState(memory, block * STATES_PER_BLOCK + offset), depth: low };
     }
   }
 }

@@ -3,7 +3,7 @@
 import { type Debugger, type Runtime, Session } from "node:inspector";
 import { runInThisContext } from "node:vm";
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { MappedScript } from "./source-position.ts";
+import { SourceMappedScript } from "./source-position.ts";
 
 /** The remote objects of this group are released after each question. */
 export const inspectorObjectGroup = "muchado";
@@ -103,17 +103,19 @@ export function inspectV8Function(code: object): V8FunctionInternals {
   });
 }
 
-const scripts = new Map<string, MappedScript | null>();
+const scripts = new Map<string, SourceMappedScript | null>();
 
 /** The script in which a function starts, unless it has no name. The debugger only tells of all at once, so they are kept. */
-export function scriptAt(start: V8FunctionInternals["start"]): MappedScript | undefined {
+export function scriptContainingFunction(
+  start: V8FunctionInternals["start"],
+): SourceMappedScript | undefined {
   if (start === undefined) return undefined;
   if (!scripts.has(start.scriptId)) {
     const { session } = connection!;
     session.on("Debugger.scriptParsed", ({ params: { scriptId, url, sourceMapURL = "" } }) => {
       const isNamed = url !== "" && URL.canParse(url, "file:///");
       getOrCreate(scripts, scriptId, () =>
-        isNamed ? new MappedScript(new URL(url, "file:///"), sourceMapURL) : null,
+        isNamed ? new SourceMappedScript(new URL(url, "file:///"), sourceMapURL) : null,
       );
     });
     // A watching debugger may pause this thread here. V8 resumes it only once no debugger accepts the pause.

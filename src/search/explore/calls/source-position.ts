@@ -13,7 +13,7 @@ export interface FilePosition {
 }
 
 /** A script and its source map, which is read on first use. */
-export class MappedScript {
+export class SourceMappedScript {
   readonly #url: URL;
   readonly #mapUrl: string | undefined;
   #map: SourceMap | null | undefined;
@@ -45,11 +45,11 @@ export class MappedScript {
   }
 }
 
-const scripts = new Map<string, MappedScript>();
+const scripts = new Map<string, SourceMappedScript>();
 
-/** {@link MappedScript.sourceOf} for a position in a script on disk. */
+/** {@link SourceMappedScript.sourceOf} for a position in a script on disk. */
 export function originalSourcePosition({ file, line, column }: FilePosition): FilePosition | undefined {
-  return getOrCreate(scripts, file, () => new MappedScript(pathToFileURL(file))).sourceOf(line, column);
+  return getOrCreate(scripts, file, () => new SourceMappedScript(pathToFileURL(file))).sourceOf(line, column);
 }
 
 const fileAt = (url: URL): string => (url.protocol === "file:" ? fileURLToPath(url) : url.href);

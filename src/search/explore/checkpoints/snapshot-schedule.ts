@@ -2,13 +2,13 @@
 
 import type { SearchReport } from "../breadth-first/report.ts";
 import type { WorkerGroup } from "../threads/worker-group.ts";
-import type { Snapshot, SnapshotOptions } from "./snapshot.ts";
+import type { SearchSnapshot, SnapshotOptions } from "./snapshot.ts";
 
 export class SnapshotSchedule {
   readonly #keep: SnapshotOptions["keep"];
   readonly #workers: WorkerGroup;
   /** Returns `undefined` if the search must restart. */
-  readonly #take: (reports: readonly SearchReport[]) => Snapshot | undefined;
+  readonly #take: (reports: readonly SearchReport[]) => SearchSnapshot | undefined;
   readonly #looksBetween: number;
   #looks = 0;
   #keeping: Promise<void> | undefined;
@@ -18,7 +18,7 @@ export class SnapshotSchedule {
     { keep, everySeconds }: SnapshotOptions,
     workers: WorkerGroup,
     looksPerSecond: number,
-    take: (reports: readonly SearchReport[]) => Snapshot | undefined,
+    take: (reports: readonly SearchReport[]) => SearchSnapshot | undefined,
   ) {
     this.#keep = keep;
     this.#workers = workers;

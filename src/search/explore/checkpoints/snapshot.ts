@@ -13,16 +13,21 @@ import type { DeadValues } from "../dead/rules.ts";
 import { rebuildVisitedTable } from "../kernel/index-states.ts";
 import { SnapshotCanonicalizer } from "../kernel/representatives.ts";
 import {
-  bytesUsed,
   currentLevelBlockRange,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
+  searchMemoryBytesUsed,
 } from "../kernel/search-memory.ts";
 import { SpillControlIndex } from "../kernel/spill-file.ts";
 import { FileBackedWordArray } from "../kernel/state-file.ts";
 import { countTuples, growTupleSlots, reindexTuples, wordsOfTuples } from "../kernel/tuple-dictionary.ts";
-import { detailCountKey, type Finding, terminalCountKey, VIEW_COMPARED_KEY } from "../properties/finding.ts";
+import {
+  type Finding,
+  stepDetailCountKey,
+  terminalStateCountKey,
+  VIEW_COMPARISON_COUNT_KEY,
+} from "../properties/finding.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 
 /** The small data of a snapshot. It is plain enough to be written as JSON. */
@@ -62,7 +67,7 @@ interface SavedFinding {
 
 type Part = Int32Array | Uint16Array | FileBackedWordArray;
 
-export interface Snapshot {
+export interface SearchSnapshot {
   readonly header: SnapshotHeader;
   /** The arrays, in a fixed order; their lengths follow from the header. They stay valid while the search continues. */
   readonly parts: readonly Part[];
@@ -71,7 +76,7 @@ export interface Snapshot {
 export interface SnapshotOptions {
   readonly everySeconds: number;
   /** Stores a snapshot while the search continues. The next one is not taken before it is done. Never rejects. */
-  keep(snapshot: Snapshot): Promise<void>;
+  keep(snapshot: SearchSnapshot): Promise<void>;
 }
 
 /** A snapshot that does not fit into the memory or the file that a search may use. */
@@ -94,7 +99,7 @@ export function takeSnapshot(
   instance: Instance,
   { memory, dead }: { readonly memory: SearchMemory; readonly dead?: DeadValues | undefined },
   report: SearchReport,
-): Snapshot {
+): SearchSnapshot {
   const { control, fill, words } = memory;
   const { findings, settled } = report;
   const blocks = control[SearchControlIndex.blocks]!;
@@ -108,7 +113,10 @@ export function takeSnapshot(
     unsettled: settled.unsettled,
     fired: settled.fired,
     // The states that unsettled blocks have added are not checked again, so their comparisons count now.
-    events: { ...settled.events, [VIEW_COMPARED_KEY]: findings.events[VIEW_COMPARED_KEY] ?? 0 },
+    events: {
+      ...settled.events,
+      [VIEW_COMPARISON_COUNT_KEY]: findings.events[VIEW_COMPARISON_COUNT_KEY] ?? 0,
+    },
     violations: findings.violations.map(toSavedFinding),
     witnesses: findings.witnesses.map(toSavedFinding),
     tuples: memory.tuples.map(countTuples),
@@ -150,7 +158,8 @@ export function snapshotArraySinks(
     ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
   );
   const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= arena.length);
-  if (!hasRoom || bytesUsed(memory) > maxBytes) throw new SnapshotTooLarge(bytesUsed(memory));
+  if (!hasRoom || searchMemoryBytesUsed(memory) > maxBytes)
+    throw new SnapshotTooLarge(searchMemoryBytesUsed(memory));
   const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));
   return [...small, convertStates(memory, states!, roomMaker(memory, maxBytes)), ...others];
 }
@@ -159,7 +168,8 @@ export function snapshotArraySinks(
 function roomMaker(memory: SearchMemory, maxBytes: number): () => boolean {
   return () => {
     for (const store of memory.tuples)
-      if (!growTupleSlots(store, maxBytes - bytesUsed(memory))) throw new SnapshotTooLarge(bytesUsed(memory));
+      if (!growTupleSlots(store, maxBytes - searchMemoryBytesUsed(memory)))
+        throw new SnapshotTooLarge(searchMemoryBytesUsed(memory));
     return true;
   };
 }
@@ -191,27 +201,28 @@ export function restoreSnapshot(
   control[SearchControlIndex.taken] = level.filter((origin) => origin === 0).length;
   control[SearchControlIndex.violated] = header.violations.length > 0 ? 1 : 0;
   const hasTuples = memory.tuples.every((store, i) =>
-    reindexTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - bytesUsed(memory)),
+    reindexTuples(store, header.tuples?.[i] ?? countTuples(store), maxBytes - searchMemoryBytesUsed(memory)),
   );
   if (disk) {
     disk.control[SpillControlIndex.stored] = header.states;
     disk.control[SpillControlIndex.forgotten] = header.blocks;
   }
-  if (!hasTuples) throw new SnapshotTooLarge(bytesUsed(memory));
+  if (!hasTuples) throw new SnapshotTooLarge(searchMemoryBytesUsed(memory));
   // No earlier version has reset dead values.
   const representatives =
     groups.length > 0 && header.dead === undefined ? new SnapshotCanonicalizer(instance, groups) : undefined;
   representatives?.replaceStates(memory, statesOf(memory, header.blocks), roomMaker(memory, maxBytes));
-  if (!(disk || rebuildVisitedTable(memory, maxBytes))) throw new SnapshotTooLarge(bytesUsed(memory));
+  if (!(disk || rebuildVisitedTable(memory, maxBytes)))
+    throw new SnapshotTooLarge(searchMemoryBytesUsed(memory));
   const { fired, unsettled } = header;
   // Older snapshots count no terminal states, told details or comparisons, so assume that there were some.
   const ends = instance.properties.flatMap(([name, { kind }]) =>
-    kind === "atEnd" ? [[terminalCountKey(name), 1]] : [],
+    kind === "atEnd" ? [[terminalStateCountKey(name), 1]] : [],
   );
   const events = {
     ...Object.fromEntries(ends),
-    ...(instance.account && { [detailCountKey("")]: 1 }),
-    [VIEW_COMPARED_KEY]: 1,
+    ...(instance.account && { [stepDetailCountKey("")]: 1 }),
+    [VIEW_COMPARISON_COUNT_KEY]: 1,
     ...header.events,
   };
   const current = (finding: Finding): Finding => representatives?.of(finding) ?? finding;

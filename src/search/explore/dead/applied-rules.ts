@@ -10,20 +10,25 @@ import {
   permutedValueCode,
 } from "../../../modelling/schema/moved-ids.ts";
 import { transposition } from "../../../modelling/schema/renaming.ts";
-import { type IdGroup, movedIdsOf } from "../reduce/symmetry.ts";
-import { countValuations, decodeGuardValuation, encodeGuardValuation, type GuardCell } from "./cells.ts";
+import { type IdGroup, idPermutationEffectOf } from "../reduce/symmetry.ts";
+import {
+  countGuardValuations,
+  decodeGuardValuation,
+  encodeGuardValuation,
+  type GuardBitField,
+} from "./cells.ts";
 import {
   type DeadValueRule,
-  type FieldValues,
-  markValuationsLive,
+  type MessageFieldValues,
   type ResettableStatePart,
+  withLiveGuardValuations,
 } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 
 export interface CompiledDeadValueRule {
   readonly part: ResettableStatePart;
   readonly bits: WordMasks;
-  readonly guards: readonly GuardCell[];
+  readonly guards: readonly GuardBitField[];
   /** 1 for each valuation in which the part is dead. */
   readonly table: Uint8Array;
   /** The number of the rule that this is an image of, and that rule's valuation for each of its own. */
@@ -71,7 +76,7 @@ export function mergeSymmetricRules(
       const isDead = new Set(rule.dead);
       const sameRuleImages = images.filter((image) => placeOf(map, image) === placeOf(map, own));
       kept.push(
-        markValuationsLive(
+        withLiveGuardValuations(
           rule,
           own.origins.filter((_, i) => sameRuleImages.some(({ origins }) => !isDead.has(origins[i]!))),
         ),
@@ -83,7 +88,7 @@ export function mergeSymmetricRules(
     const edges = [...first.edges, ...rule.edges.map(([from, to]) => [there(from), there(to)] as const)];
     const dead = new Set(rule.dead.map(there));
     const both = new Set(first.dead.filter((valuation) => dead.has(valuation)));
-    kept[other.at] = markValuationsLive(
+    kept[other.at] = withLiveGuardValuations(
       { ...first, edges },
       other.origins.filter((valuation) => !both.has(valuation)),
     );
@@ -94,7 +99,7 @@ export function mergeSymmetricRules(
 /** Returns a function that lists a rule's images, the rule itself first. Their guards are in the order of the cells. */
 function imageLister(map: StateBitLayout, groups: readonly IdGroup[]): (rule: DeadValueRule) => Placed[] {
   const exchanges = groups.flatMap((group) => {
-    const ids = movedIdsOf(map.instance, group);
+    const ids = idPermutationEffectOf(map.instance, group);
     return Array.from({ length: group.size - 1 }, (_, i) => ({
       ids,
       image: transposition(ids.sort, group.first + i, group.first + i + 1),
@@ -102,7 +107,7 @@ function imageLister(map: StateBitLayout, groups: readonly IdGroup[]): (rule: De
   });
   return (rule) => {
     const guards = rule.guards.map((cell) => map.cells[cell]!);
-    const origins = Array.from({ length: countValuations(guards) }, (_, valuation) => valuation);
+    const origins = Array.from({ length: countGuardValuations(guards) }, (_, valuation) => valuation);
     const images = new Map<string, Placed>();
     const add = (placed: Placed): void => {
       const key = `${placeOf(map, placed)} ${tableOf(rule, placed).join("")}`;
@@ -122,7 +127,7 @@ function imageOf(map: StateBitLayout, placed: Placed, ids: IdPermutationEffect, 
     const moved = values && element !== undefined ? permutedValueCode(values, element, image) : element;
     return map.cells.find((cell) => cell.leaf === target && cell.element === moved)!;
   });
-  const renamed = ({ leaf, element }: GuardCell, code: number): number => {
+  const renamed = ({ leaf, element }: GuardBitField, code: number): number => {
     const values = ids.valuesOf(leaf);
     return values && element === undefined ? permutedValueCode(values, code, image) : code;
   };
@@ -133,8 +138,8 @@ function imageOf(map: StateBitLayout, placed: Placed, ids: IdPermutationEffect, 
 function withGuards(
   map: StateBitLayout,
   placed: Placed,
-  guards: readonly GuardCell[],
-  renamed: (old: GuardCell, code: number) => number,
+  guards: readonly GuardBitField[],
+  renamed: (old: GuardBitField, code: number) => number,
 ): Placed {
   const sorted = guards.toSorted((a, b) => map.cells.indexOf(a) - map.cells.indexOf(b));
   const origins = new Array<number>(placed.origins.length);
@@ -165,7 +170,7 @@ function partImage(
   const message = values.rename(
     { ...map.recordsIn(part.leaf)!.initial, ...part.fields },
     image,
-  ) as FieldValues;
+  ) as MessageFieldValues;
   return {
     ...part,
     leaf,

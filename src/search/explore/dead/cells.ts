@@ -4,7 +4,7 @@ import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import type { SchemaLeaf } from "../../../modelling/schema/leaves.ts";
 import { internedTypesIn } from "../../../modelling/schema/parts.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 
 /** A run of bits in one word that holds one of `size` codes. */
 export interface PackedBitField extends BitPosition {
@@ -13,7 +13,7 @@ export interface PackedBitField extends BitPosition {
   readonly mask: number;
 }
 
-export interface GuardCell extends PackedBitField {
+export interface GuardBitField extends PackedBitField {
   readonly leaf: SchemaLeaf;
   /** In a set, the code of the element whose presence the cell tells. */
   readonly element: number | undefined;
@@ -22,14 +22,14 @@ export interface GuardCell extends PackedBitField {
 const MAX_CODES = 4096;
 
 /** The cells of a leaf. Interned values have none, since their numbers differ from run to run. */
-export function guardCellsOf(leaf: SchemaLeaf): GuardCell[] {
+export function guardBitFieldsOf(leaf: SchemaLeaf): GuardBitField[] {
   const { type, address } = leaf;
   if (internedTypesIn(type).length > 0) return [];
   if (type instanceof Scalar)
     return type.size > 1 && type.size <= MAX_CODES
       ? [{ ...packedBitFieldAt(address as BitPosition, type.size), leaf, element: undefined }]
       : [];
-  if (!(type instanceof SetPlace) || type.sparse !== undefined) return [];
+  if (!(type instanceof MutableSetType) || type.sparse !== undefined) return [];
   return Array.from({ length: type.item.size }, (_, element) => ({
     ...packedBitFieldAt(type.bitOf(address, element)!, 2),
     leaf,
@@ -58,7 +58,7 @@ export function readGuardValuation(state: Int32Array, guards: readonly PackedBit
   return valuation;
 }
 
-export const countValuations = (guards: readonly PackedBitField[]): number =>
+export const countGuardValuations = (guards: readonly PackedBitField[]): number =>
   guards.reduce((product, { size }) => product * size, 1);
 
 /** The code of each guard in a valuation. */

@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { AccessWatcher, SetWatcher } from "../../../modelling/schema/drafts/access-watcher.ts";
-import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports, runRethrowingSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
 import {
   addBits,
   areBitsWithin,
@@ -18,9 +18,9 @@ import { allocateOffHeapWords } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
 import type { CompiledDeadValueRule } from "./applied-rules.ts";
 import { type PackedBitField, readPackedBitField } from "./cells.ts";
-import type { FieldValues } from "./rules.ts";
+import type { MessageFieldValues } from "./rules.ts";
 import { areFieldValuesCompatible, type StateBitLayout } from "./state-map.ts";
-import { isSideEffectFree, MAX_BODY_READS, MAX_ENUMERATED_MESSAGES } from "./watched-call.ts";
+import { isSideEffectFree, MAX_ENUMERATED_MESSAGES, MAX_READS_PER_ACTION_CALL } from "./watched-call.ts";
 
 /** A dead field that a call has read, and whose other values the proof will try. */
 export interface DeadFieldRead {
@@ -46,7 +46,7 @@ export class DeadValueAccessWatcher implements AccessWatcher {
   /** A rule whose part it has read in a way that trying values cannot excuse. */
   broken: CompiledDeadValueRule | undefined;
   /** The dead message that the call receives, and all bits that such calls have touched. */
-  ghost: FieldValues | undefined;
+  ghost: MessageFieldValues | undefined;
   readonly touched: Int32Array;
   /** The counts of the faults that may take a dead message, and how often they were read since the proof last asked. */
   readonly counts: Int32Array;
@@ -59,7 +59,7 @@ export class DeadValueAccessWatcher implements AccessWatcher {
   readonly #unknown: Int32Array;
   readonly #codes: readonly (PackedBitField | undefined)[];
   readonly #sets = new Map<string, SetWatcher>();
-  readonly #messages = new Map<CompiledDeadValueRule, readonly FieldValues[]>();
+  readonly #messages = new Map<CompiledDeadValueRule, readonly MessageFieldValues[]>();
   readonly #rules: readonly CompiledDeadValueRule[];
   /** The words that hold parts of rules. Outside them, the masks of a call are empty. */
   readonly #places: readonly number[];
@@ -147,7 +147,7 @@ export class DeadValueAccessWatcher implements AccessWatcher {
   look(word: number, mask: number): void {
     this.touched[word]! |= mask;
     if ((mask & this.counts[word]!) !== 0) this.countReads++;
-    if (this.#countsLooks && ++this.#looks > MAX_BODY_READS) {
+    if (this.#countsLooks && ++this.#looks > MAX_READS_PER_ACTION_CALL) {
       // The body may catch the error.
       this.broken ??= this.guesses.at(-1)?.rule ?? this.dead[0];
       throw new RangeError("a body does not end");
@@ -212,8 +212,8 @@ export class DeadValueAccessWatcher implements AccessWatcher {
 
   #watcherOf(leaf: number): SetWatcher {
     const { type, address } = this.#map.leaves[leaf]!;
-    const item = leafValueType(this.#map.leaves[leaf]!) as Scalar<FieldValues>;
-    const bitsFor = (fields: FieldValues): number =>
+    const item = leafValueType(this.#map.leaves[leaf]!) as Scalar<MessageFieldValues>;
+    const bitsFor = (fields: MessageFieldValues): number =>
       this.#rules.reduce(
         (bits, { part }, i) =>
           part.leaf === leaf && part.kind === "messages" && areFieldValuesCompatible(part.fields, fields)
@@ -227,7 +227,8 @@ export class DeadValueAccessWatcher implements AccessWatcher {
       if ((all & this.#summary) !== 0)
         this.#ask(
           leaf,
-          (_, own) => Object(fields) !== fields || areFieldValuesCompatible(own, fields as FieldValues),
+          (_, own) =>
+            Object(fields) !== fields || areFieldValuesCompatible(own, fields as MessageFieldValues),
         );
     };
     return {
@@ -247,7 +248,7 @@ export class DeadValueAccessWatcher implements AccessWatcher {
   }
 
   /** Notes a query of a set.  @param concerns whether it is about some of the messages of a rule, which have these fields */
-  #ask(leaf: number, concerns: (rule: CompiledDeadValueRule, fields: FieldValues) => boolean): void {
+  #ask(leaf: number, concerns: (rule: CompiledDeadValueRule, fields: MessageFieldValues) => boolean): void {
     for (const rule of this.dead) {
       const { part } = rule;
       if (part.leaf !== leaf || part.kind !== "messages" || !concerns(rule, part.fields)) continue;
@@ -267,7 +268,7 @@ export class DeadValueAccessWatcher implements AccessWatcher {
     )
       return true;
     const messages = getOrCreate(this.#messages, rule, () => this.#map.messagesIn(part));
-    return runWithSignalsMuted(() => {
+    return runDiscardingModelReports(() => {
       try {
         return runRethrowingSwallowed(() =>
           messages.some((message) => Boolean(test(message as never)) === sought),

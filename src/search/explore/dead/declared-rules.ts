@@ -4,12 +4,17 @@ import { didYouMean } from "../../../base/suggestion.ts";
 import { packState } from "../../../modelling/model/instance.ts";
 import type { DeadValuePredicate } from "../../../modelling/model/model.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../modelling/schema/drafts/alarm.ts";
 import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
-import { PackedView } from "../steps/packed-view.ts";
-import { countValuations, decodeGuardValuation, type GuardCell, writePackedBitField } from "./cells.ts";
+import { PackedStateView } from "../steps/packed-view.ts";
+import {
+  countGuardValuations,
+  decodeGuardValuation,
+  type GuardBitField,
+  writePackedBitField,
+} from "./cells.ts";
 import { doesRuleResetGuard } from "./guess-rules.ts";
-import type { DeadValueRule, FieldValues, ResettableStatePart } from "./rules.ts";
+import type { DeadValueRule, MessageFieldValues, ResettableStatePart } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 
 /** A declaration cannot be made a rule: the message says why. */
@@ -20,7 +25,7 @@ const MAX_VALUATIONS = 2 ** 14;
 
 /** @throws WrongDeclaration */
 export function declaredDeadValueRules(map: StateBitLayout): DeadValueRule[] {
-  const view = new PackedView(map.instance);
+  const view = new PackedStateView(map.instance);
   const rules = Object.entries(map.instance.dead ?? {}).flatMap(([path, isDead]) => {
     if (typeof isDead !== "function") refuse(path, "it must be a function of the state: write (s) => …");
     return leavesNamed(map, path).flatMap((leaf) =>
@@ -62,7 +67,7 @@ function refuse(path: string, why: string): never {
 
 class Declaration {
   readonly #map: StateBitLayout;
-  readonly #view: PackedView;
+  readonly #view: PackedStateView;
   readonly #path: string;
   readonly #leaf: number;
   readonly #isDead: DeadValuePredicate<unknown>;
@@ -73,7 +78,7 @@ class Declaration {
 
   constructor(
     map: StateBitLayout,
-    view: PackedView,
+    view: PackedStateView,
     { path, leaf, isDead }: { path: string; leaf: number; isDead: DeadValuePredicate<unknown> },
   ) {
     this.#map = map;
@@ -97,7 +102,7 @@ class Declaration {
     const record = map.recordsIn(leaf);
     if (record === undefined) return this.#ruleFor({ kind: "value", leaf });
     const keys = record.fields.filter(([name]) => this.#asked.has(name));
-    const classes = keys.reduce<FieldValues[]>(
+    const classes = keys.reduce<MessageFieldValues[]>(
       (all, [name, type]) =>
         all.flatMap((fields) => type.values().map((value) => ({ ...fields, [name]: value }))),
       [{}],
@@ -113,9 +118,9 @@ class Declaration {
   }
 
   /** Begins without guards, and begins again whenever the declaration reads another cell. */
-  #ruleFor(part: ResettableStatePart, guards: readonly GuardCell[] = []): DeadValueRule[] {
+  #ruleFor(part: ResettableStatePart, guards: readonly GuardBitField[] = []): DeadValueRule[] {
     const { instance, cells, leaves, bits } = this.#map;
-    const count = countValuations(guards);
+    const count = countGuardValuations(guards);
     if (count > MAX_VALUATIONS)
       refuse(
         this.#path,
@@ -154,7 +159,7 @@ class Declaration {
     this.#view.show(state);
     let answer: unknown;
     try {
-      answer = runWithSignalsMuted(() => this.#isDead(this.#view.draft, ...place));
+      answer = runDiscardingModelReports(() => this.#isDead(this.#view.draft, ...place));
     } catch (error) {
       this.#error ??= error;
       return false;
@@ -165,11 +170,11 @@ class Declaration {
     return answer;
   }
 
-  #messageWith(fields: FieldValues): FieldValues {
+  #messageWith(fields: MessageFieldValues): MessageFieldValues {
     return new Proxy(
       { ...this.#map.recordsIn(this.#leaf)!.initial, ...fields },
       {
-        get: (message: FieldValues, name) => {
+        get: (message: MessageFieldValues, name) => {
           if (typeof name === "string" && name !== "type") this.#asked.add(name);
           return message[name as string];
         },

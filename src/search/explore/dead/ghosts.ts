@@ -6,19 +6,19 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import { draftPartAtPath } from "../../../modelling/schema/received.ts";
-import type { SetPlace } from "../../../modelling/schema/types/set.ts";
+import type { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import type { SentMessageSet } from "../../../modelling/schema/types/set-drafts.ts";
-import { bodyCallSource, type PlainDataFallback } from "../steps/body-call.ts";
+import { bodyCallSource, type PlainDataActionRerunner } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
 import type { CompiledDeadValueRule } from "./applied-rules.ts";
 import type { DeadValueAccessWatcher } from "./dead-accesses.ts";
 import { ProvedStateCache } from "./proved-states.ts";
-import type { FieldValues } from "./rules.ts";
+import type { MessageFieldValues } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 
 /** The ghosts of a rule, and the states in which they do nothing. */
 interface Known {
-  readonly ghosts: readonly FieldValues[];
+  readonly ghosts: readonly MessageFieldValues[];
   readonly states: ProvedStateCache;
 }
 
@@ -61,7 +61,7 @@ export class DeadMessageCheck {
   }
 
   /** Generates a statement that hands the receivers over. `before` names the words of the state; a `draft` is in scope. */
-  source(runs: PlainDataFallback, before: string): string {
+  source(runs: PlainDataActionRerunner, before: string): string {
     const { unit, instance } = runs;
     const self = unit.bind(this, "ghosts");
     const accesses = unit.bind(this.#options.accesses, "accesses");
@@ -110,7 +110,7 @@ export class DeadMessageCheck {
     }));
     if (states.has(before)) return true;
     const { type, address } = map.leaves[part.leaf]!;
-    const set = type as SetPlace<FieldValues, SentMessageSet<FieldValues>>;
+    const set = type as MutableSetType<MessageFieldValues, SentMessageSet<MessageFieldValues>>;
     // No counterpart has more messages than a full set.
     if (set.load(before, address).length === set.capacity) return false;
     const touched = this.#tryEach(rule, ghosts);
@@ -120,7 +120,7 @@ export class DeadMessageCheck {
   }
 
   /** @returns the bits on which the outcome depends */
-  #tryEach(rule: CompiledDeadValueRule, ghosts: readonly FieldValues[]): Int32Array {
+  #tryEach(rule: CompiledDeadValueRule, ghosts: readonly MessageFieldValues[]): Int32Array {
     const { map, before, after, accesses } = this.#options;
     const { leaf } = rule.part;
     const touched = new Int32Array(before.length);
@@ -132,7 +132,10 @@ export class DeadMessageCheck {
       for (const ghost of ghosts) {
         after.set(this.#state);
         (
-          draftPartAtPath(this.#draft, map.leaves[leaf]!.keys as string[]) as SentMessageSet<FieldValues>
+          draftPartAtPath(
+            this.#draft,
+            map.leaves[leaf]!.keys as string[],
+          ) as SentMessageSet<MessageFieldValues>
         ).send(ghost);
         before.set(after);
         accesses.ghost = ghost;

@@ -12,14 +12,14 @@ import {
 } from "../../../modelling/schema/drafts/bits.ts";
 import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import {
-  countValuations,
+  countGuardValuations,
   decodeGuardValuation,
-  type GuardCell,
+  type GuardBitField,
   readGuardValuation,
   writePackedBitField,
 } from "./cells.ts";
 import { doStatePartsOverlap, type ReadDependencySummary, summarizeReadDependencies } from "./needs.ts";
-import { type DeadValueRule, markValuationsLive, type ResettableStatePart } from "./rules.ts";
+import { type DeadValueRule, type ResettableStatePart, withLiveGuardValuations } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 import type { SampledAccessEvidence } from "./walks.ts";
 
@@ -43,7 +43,7 @@ const TRIALS_OF_EACH = 4;
 
 interface GuessOptions {
   /** The guards, if they are known. Tests then correct the rule, and do not reject it. */
-  readonly given?: readonly GuardCell[];
+  readonly given?: readonly GuardBitField[];
   /** The patterns of fields that could be dead themselves, which they cannot be as guards. */
   readonly mortal?: ReadonlySet<string>;
 }
@@ -59,7 +59,7 @@ interface Projection {
 }
 
 interface Candidate extends GuessedDeadValueRule {
-  readonly guards: readonly GuardCell[];
+  readonly guards: readonly GuardBitField[];
   /** The dead valuations in which the sample has values to reset. */
   readonly gainful: ReadonlySet<number>;
 }
@@ -78,14 +78,14 @@ export function guessDeadValueRule(
   const needed = needs.needed;
   const cells = given ?? needs.cells;
   if (held.every((count, state) => count === 0 || needed.has(state))) return undefined;
-  if (given && countValuations(given) > MAX_VALUATIONS) return undefined;
+  if (given && countGuardValuations(given) > MAX_VALUATIONS) return undefined;
   const whole = project(evidence, cells, { needed, held, bits: map.bitsOf(part) });
   const candidates = (given ? [[...cells.keys()]] : subsets([...cells.keys()], MAX_GUARDS)).flatMap(
     (chosen): Candidate[] => {
       const guards = chosen.map((i) => cells[i]!);
-      if (countValuations(guards) > MAX_VALUATIONS) return [];
+      if (countGuardValuations(guards) > MAX_VALUATIONS) return [];
       const coarse = whole.codes.map((all) => chosen.reduce((sum, i) => sum * cells[i]!.size + all[i]!, 0));
-      const found = deadUnder(whole, coarse, countValuations(guards));
+      const found = deadUnder(whole, coarse, countGuardValuations(guards));
       if (found === undefined) return [];
       const { dead, edges, gain, gainful } = found;
       const rule = { part, guards: guards.map((cell) => map.cells.indexOf(cell)), dead, edges };
@@ -144,13 +144,13 @@ function testCandidate(
     if (gainful.has(valuation)) return undefined;
     live.push(valuation);
   }
-  const corrected = markValuationsLive(rule, live);
+  const corrected = withLiveGuardValuations(rule, live);
   return [...gainful].every((valuation) => corrected.dead.includes(valuation)) ? corrected : undefined;
 }
 
 function project(
   { states, steps }: SampledAccessEvidence,
-  cells: readonly GuardCell[],
+  cells: readonly GuardBitField[],
   part: { readonly needed: ReadonlySet<number>; readonly held: readonly number[]; readonly bits: WordMasks },
 ): Projection {
   const live = new Set<number>();
@@ -201,7 +201,7 @@ function deadUnder(
     dead: [...isNeeded.keys()],
     edges: [...pairs].map((pair) => [Math.floor(pair / count), pair % count] as const),
   };
-  const rule = markValuationsLive(
+  const rule = withLiveGuardValuations(
     all,
     all.dead.filter((valuation) => isNeeded[valuation]),
   );

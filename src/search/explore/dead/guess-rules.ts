@@ -3,7 +3,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
 import { symmetrySortOf } from "../../../modelling/schema/renaming.ts";
-import { type GuardCell, readGuardValuation, readPackedBitField } from "./cells.ts";
+import { type GuardBitField, readGuardValuation, readPackedBitField } from "./cells.ts";
 import {
   FINER_RULE_MIN_GAIN,
   type GuessedDeadValueRule,
@@ -11,7 +11,7 @@ import {
   subsets,
 } from "./guess-guards.ts";
 import { summarizeReadDependencies } from "./needs.ts";
-import type { DeadValueRule, FieldValues } from "./rules.ts";
+import type { DeadValueRule, MessageFieldValues } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 import type { SampledAccessEvidence } from "./walks.ts";
 
@@ -105,15 +105,15 @@ export function guessDeadMessageRules(
   mortal: ReadonlySet<string>,
 ): GuessedDeadValueRule[] {
   const { type, address } = map.leaves[leaf]!;
-  const statesOf = new Map<FieldValues, number[]>();
+  const statesOf = new Map<MessageFieldValues, number[]>();
   for (const [i, state] of evidence.states.entries())
-    for (const message of type.load(state, address) as FieldValues[])
+    for (const message of type.load(state, address) as MessageFieldValues[])
       getOrCreate(statesOf, message, () => []).push(i);
   let [best, bestKeys]: [GuessedDeadValueRule[], readonly string[]] = [[], []];
   for (const keys of subsets(map.keysOf(leaf).slice(0, FIRST_KEYS), MAX_KEYS)) {
     // Once a field has paid, further fields only refine its classes.
     if (keys.length > bestKeys.length && !bestKeys.every((name) => keys.includes(name))) continue;
-    const classes = new Map<string, { readonly fields: FieldValues; readonly held: number[] }>();
+    const classes = new Map<string, { readonly fields: MessageFieldValues; readonly held: number[] }>();
     for (const [message, states] of statesOf) {
       const fields = Object.fromEntries(keys.map((name) => [name, message[name]]));
       const { held } = getOrCreate(classes, JSON.stringify(fields), () => ({
@@ -149,8 +149,8 @@ function secondRule(
   const first = guards.map((cell) => map.cells[cell]!);
   const isDead = new Set(dead);
   const { cells } = summarizeReadDependencies(map, evidence, part);
-  const patternOf = ({ leaf }: GuardCell): string => leaf.pattern;
-  const ofNodes = (cell: GuardCell): boolean =>
+  const patternOf = ({ leaf }: GuardBitField): string => leaf.pattern;
+  const ofNodes = (cell: GuardBitField): boolean =>
     !first.map(patternOf).includes(patternOf(cell)) &&
     cell.leaf.indices.some(({ type }) => symmetrySortOf(type));
   const field = cells.find(

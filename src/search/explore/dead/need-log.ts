@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hasField } from "../../../modelling/schema/types/record-values.ts";
-import type { FieldValues, ResettableStatePart } from "./rules.ts";
+import type { MessageFieldValues, ResettableStatePart } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 
 /** The evidence that a part is live. */
@@ -64,9 +64,9 @@ export class ReadDependencyLog {
   }
 
   /** Notes a need for the messages of a set that have the `given` fields.  @param isNarrow unless the step reads the whole set */
-  askForMessages(leaf: number, given: FieldValues, isNarrow = true): void {
+  askForMessages(leaf: number, given: MessageFieldValues, isNarrow = true): void {
     const keys = getOrCreate(this.#keys, leaf, () => this.#map.keysOf(leaf));
-    const fields = (): FieldValues =>
+    const fields = (): MessageFieldValues =>
       Object.fromEntries(keys.flatMap((name) => (hasField(given, name) ? [[name, given[name]]] : [])));
     const need = this.#needOf(`${leaf} ${keys.map((name) => String(given[name]))}`, () => ({
       kind: "messages",

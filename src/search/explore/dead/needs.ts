@@ -1,7 +1,7 @@
 /** Collects the evidence about one part: where it is needed, and which cells may be its guards. */
 
 import { bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
-import type { GuardCell } from "./cells.ts";
+import type { GuardBitField } from "./cells.ts";
 import type { ResettableStatePart } from "./rules.ts";
 import { areFieldValuesCompatible, type StateBitLayout } from "./state-map.ts";
 import type { SampledAccessEvidence } from "./walks.ts";
@@ -12,7 +12,7 @@ export interface ReadDependencySummary {
   /** Those in which a step does. */
   readonly inSteps: readonly number[];
   /** The cells that were most often read with it. */
-  readonly cells: readonly GuardCell[];
+  readonly cells: readonly GuardBitField[];
 }
 
 /** How many cells can be guards. Their valuations must be exact numbers. */

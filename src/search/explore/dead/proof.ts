@@ -25,7 +25,7 @@ import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
 import { RefutedDeclaration } from "../steps/model-error.ts";
-import type { PackedView } from "../steps/packed-view.ts";
+import type { PackedStateView } from "../steps/packed-view.ts";
 import { allocateOffHeapWords, copyWords } from "../steps/words.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
 import { type CompiledDeadValueRule, compileDeadValueRules } from "./applied-rules.ts";
@@ -35,9 +35,9 @@ import { DeadMessageCheck, type DeadMessageCheckOptions } from "./ghosts.ts";
 import { compileDeadValueReset, type DeadValueReset } from "./reset.ts";
 import type { DeadValueRuleRefutation, DeadValues } from "./rules.ts";
 import { type StateBitLayout, stateBitLayoutOf } from "./state-map.ts";
-import type { ActionCallWatcher, BodyCall } from "./watched-call.ts";
+import type { ActionBodyCall, ActionCallWatcher } from "./watched-call.ts";
 
-type ActionChoice = Pick<BodyCall, "action" | "choice">;
+type ActionChoice = Pick<ActionBodyCall, "action" | "choice">;
 
 /** A call is repeated with at most so many combinations of dead values. */
 const MAX_TRIALS = 256;
@@ -157,7 +157,7 @@ export class DeadValueProof implements ActionCallWatcher {
   }
 
   /** Between bodies, only the functions that choose parameters run. */
-  beforeBody(_: BodyCall | undefined): void {
+  beforeBody(_: ActionBodyCall | undefined): void {
     const rule = this.accesses.broken ?? this.accesses.guesses[0]?.rule;
     if (rule !== undefined) this.#refute(rule, undefined, "reads %");
     this.#requireCountsUnread(undefined, false);
@@ -182,7 +182,7 @@ export class DeadValueProof implements ActionCallWatcher {
     }
   }
 
-  afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown {
+  afterBody(call: ActionBodyCall, answer: unknown, draft: unknown): unknown {
     this.#judge(call, answer);
     if (!this.accesses.isTouched) return answer;
     if (this.accesses.guesses.length > 0) this.#tryOtherValues(call, answer, draft);
@@ -231,7 +231,7 @@ export class DeadValueProof implements ActionCallWatcher {
   }
 
   /** Runs the body again for each combination of the dead values that it reads. */
-  #tryOtherValues(call: BodyCall, answer: unknown, draft: unknown): void {
+  #tryOtherValues(call: ActionBodyCall, answer: unknown, draft: unknown): void {
     const { accesses, before, after } = this;
     copyWords(after, this.#result);
     if (answer !== false) this.#reset.reset();
@@ -288,7 +288,7 @@ export class DeadValueProof implements ActionCallWatcher {
    * the property is asked again when they change.
    * @throws WrongClaim
    */
-  afterProperty({ words, touched }: PackedView): void {
+  afterProperty({ words, touched }: PackedStateView): void {
     if (touched.some((bits, i) => (bits & this.accesses.counts[i]!) !== 0)) this.#noteReadOfCounts("");
     for (const rule of this.#rules.filter(({ bits }) => bitsIntersect(bits, touched))) {
       addBits(touched, rule.guards);

@@ -2,7 +2,7 @@
 
 import { sparseWordMasks } from "../../../modelling/schema/drafts/bits.ts";
 import type { WordMasks } from "../../../modelling/schema/drafts/layout.ts";
-import { Interner } from "../steps/interner.ts";
+import { WordArrayInterner } from "../steps/interner.ts";
 
 const MAX_BYTES = 2 ** 24;
 
@@ -10,7 +10,7 @@ export class ProvedStateCache {
   readonly #mask: Int32Array;
   readonly #key: Int32Array;
   #bits!: WordMasks;
-  #states!: Interner;
+  #states!: WordArrayInterner;
   #isProved!: boolean[];
 
   /** @param mask the bits that always matter */
@@ -48,7 +48,7 @@ export class ProvedStateCache {
 
   #clear(): void {
     this.#bits = sparseWordMasks(this.#mask);
-    this.#states = new Interner(this.#bits.length);
+    this.#states = new WordArrayInterner(this.#bits.length);
     this.#isProved = [];
   }
 }

@@ -1,12 +1,12 @@
 /** Generates the code that finds the dead parts of a state, and resets them. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { applyCodeMapSource, tabulateCodeMap } from "../../../modelling/schema/exchange.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
 import type { CompiledDeadValueRule } from "./applied-rules.ts";
-import type { FieldValues } from "./rules.ts";
+import type { MessageFieldValues } from "./rules.ts";
 import { areFieldValuesCompatible, type StateBitLayout } from "./state-map.ts";
 
 export interface DeadValueReset {
@@ -24,7 +24,7 @@ export function compileDeadValueReset(
   rules: readonly CompiledDeadValueRule[],
   words: Int32Array,
 ): DeadValueReset {
-  const unit = new CodeUnit(words);
+  const unit = new GeneratedCodeUnit(words);
   const testIn = (state: string, { guards, table }: CompiledDeadValueRule): string => {
     const valuation = guards.reduce(
       (sum, { word, shift, mask, size }) =>
@@ -59,20 +59,22 @@ export function compileDeadValueReset(
 function hasOwnBits(map: StateBitLayout, leaf: number): boolean {
   const { type } = map.leaves[leaf]!;
   return (
-    type instanceof SetPlace && type.sparse === undefined && map.messagesOf(leaf, Infinity) !== undefined
+    type instanceof MutableSetType &&
+    type.sparse === undefined &&
+    map.messagesOf(leaf, Infinity) !== undefined
   );
 }
 
 /** Generates code that drops from a set the messages of those `rules` whose bits are set in `dead`. */
 function dropSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   map: StateBitLayout,
   leaf: number,
   rules: readonly CompiledDeadValueRule[],
 ): string {
   const { type, address } = map.leaves[leaf]!;
-  const set = type as SetPlace<FieldValues, Elements<FieldValues>>;
-  const rulesOf = (message: FieldValues): number =>
+  const set = type as MutableSetType<MessageFieldValues, Elements<MessageFieldValues>>;
+  const rulesOf = (message: MessageFieldValues): number =>
     rules.reduce(
       (bits, { part }, i) =>
         part.kind === "messages" && areFieldValuesCompatible(part.fields, message) ? bits | (1 << i) : bits,

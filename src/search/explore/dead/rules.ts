@@ -13,9 +13,9 @@ export type ResettableStatePart =
   /** Which value an option holds. Whether it holds one stays. */
   | { readonly kind: "content"; readonly leaf: number }
   /** The elements of a set that have these fields. */
-  | { readonly kind: "messages"; readonly leaf: number; readonly fields: FieldValues };
+  | { readonly kind: "messages"; readonly leaf: number; readonly fields: MessageFieldValues };
 
-export type FieldValues = { readonly [name: string]: unknown };
+export type MessageFieldValues = { readonly [name: string]: unknown };
 
 export interface DeadValueRule {
   readonly part: ResettableStatePart;
@@ -68,14 +68,14 @@ export function reviseDeadValueRules(
     const live = refutations.flatMap(([failed, valuation]) => (failed === i ? valuation : []));
     if (count > DROPPED || (live.length > 0 && (count > CORRECTED || rule.part.kind === "content")))
       return [];
-    const corrected = markValuationsLive(rule, live);
+    const corrected = withLiveGuardValuations(rule, live);
     return corrected.dead.length > 0 ? corrected : [];
   });
   return { rules: kept, receivers, restarts: restarts + 1, failures };
 }
 
 /** A rule whose part is live in these valuations too, and in all that lead there. */
-export function markValuationsLive<R extends Pick<DeadValueRule, "dead" | "edges">>(
+export function withLiveGuardValuations<R extends Pick<DeadValueRule, "dead" | "edges">>(
   rule: R,
   valuations: Iterable<number>,
 ): R {

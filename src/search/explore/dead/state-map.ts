@@ -8,12 +8,12 @@ import { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import type { SchemaLeaf } from "../../../modelling/schema/leaves.ts";
 import { internedTypesIn, typesIn } from "../../../modelling/schema/parts.ts";
 import { hasField, RecordValueType } from "../../../modelling/schema/types/record-values.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import { OptionType } from "../../../modelling/schema/types/values.ts";
-import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
+import { unwrapInternedWideType } from "../../../modelling/schema/types/wide.ts";
 import { instanceStateLeaves } from "../reduce/symmetry.ts";
-import { type GuardCell, guardCellsOf, type PackedBitField, packedBitFieldAt } from "./cells.ts";
-import type { DeadValueRule, FieldValues, ResettableStatePart } from "./rules.ts";
+import { type GuardBitField, guardBitFieldsOf, type PackedBitField, packedBitFieldAt } from "./cells.ts";
+import type { DeadValueRule, MessageFieldValues, ResettableStatePart } from "./rules.ts";
 
 /** A parameter of an action that is drawn from a set of messages. */
 export interface MessageParameter {
@@ -35,7 +35,7 @@ export const stateBitLayoutOf = (instance: Instance): StateBitLayout =>
 export class StateBitLayout {
   readonly instance: Instance;
   readonly leaves: readonly SchemaLeaf[];
-  readonly cells: readonly GuardCell[];
+  readonly cells: readonly GuardBitField[];
   /** The bits of each leaf. */
   readonly bits: readonly WordMasks[];
   readonly draws: readonly MessageParameter[];
@@ -51,7 +51,7 @@ export class StateBitLayout {
     const { words } = instance;
     this.instance = instance;
     this.leaves = instanceStateLeaves(instance);
-    this.cells = this.leaves.flatMap(guardCellsOf);
+    this.cells = this.leaves.flatMap(guardBitFieldsOf);
     this.bits = this.leaves.map((leaf) => sparseWordMasks(statePartBitMask(leaf, words)));
     this.leafAt = ownersOf(this.bits, words);
     this.cellAt = ownersOf(
@@ -99,15 +99,15 @@ export class StateBitLayout {
   }
 
   /** The type of the elements, if the leaf is a set of records or messages. */
-  recordsIn(leaf: number): RecordValueType<FieldValues> | undefined {
+  recordsIn(leaf: number): RecordValueType<MessageFieldValues> | undefined {
     const { type } = this.leaves[leaf]!;
-    const item = type instanceof SetPlace ? unwrapWide(type.item) : undefined;
+    const item = type instanceof MutableSetType ? unwrapInternedWideType(type.item) : undefined;
     return item instanceof RecordValueType ? item : undefined;
   }
 
   /** The type of a set's elements, if it can list all its values, and they are at most so many. */
-  messagesOf(leaf: number, most: number): Scalar<FieldValues> | undefined {
-    const { item } = this.leaves[leaf]!.type as SetPlace<FieldValues, never>;
+  messagesOf(leaf: number, most: number): Scalar<MessageFieldValues> | undefined {
+    const { item } = this.leaves[leaf]!.type as MutableSetType<MessageFieldValues, never>;
     return item.size <= most && internedTypesIn(item).length === 0 ? item : undefined;
   }
 
@@ -123,7 +123,7 @@ export class StateBitLayout {
   /** Where a leaf has its code, if it has so few values that each can be tried. */
   fewCodesOf(leaf: number): PackedBitField | undefined {
     const { type, address } = this.leaves[leaf]!;
-    const isDense = type instanceof SetPlace && type.sparse === undefined && !this.recordsIn(leaf);
+    const isDense = type instanceof MutableSetType && type.sparse === undefined && !this.recordsIn(leaf);
     const size = type instanceof Scalar ? type.size : isDense ? 2 ** type.item.size : Infinity;
     return size <= MAX_VALUES && internedTypesIn(type).length === 0
       ? packedBitFieldAt(address as BitPosition, size)
@@ -141,7 +141,7 @@ export class StateBitLayout {
     const { type, address } = this.leaves[part.leaf]!;
     if (
       part.kind !== "messages" ||
-      !(type instanceof SetPlace) ||
+      !(type instanceof MutableSetType) ||
       type.sparse ||
       !this.messagesOf(part.leaf, Infinity)
     )
@@ -152,7 +152,13 @@ export class StateBitLayout {
   }
 
   /** All messages that a part stands for. Their type must be one that {@link messagesOf} accepts. */
-  messagesIn({ leaf, fields }: { readonly leaf: number; readonly fields: FieldValues }): FieldValues[] {
+  messagesIn({
+    leaf,
+    fields,
+  }: {
+    readonly leaf: number;
+    readonly fields: MessageFieldValues;
+  }): MessageFieldValues[] {
     return this.messagesOf(leaf, Infinity)!
       .values()
       .filter((message) => areFieldValuesCompatible(fields, message));
@@ -174,7 +180,7 @@ export class StateBitLayout {
 }
 
 /** Whether a message can have both these fields and those. */
-export function areFieldValuesCompatible(these: FieldValues, those: FieldValues): boolean {
+export function areFieldValuesCompatible(these: MessageFieldValues, those: MessageFieldValues): boolean {
   for (const name in these) if (hasField(those, name) && these[name] !== those[name]) return false;
   return true;
 }

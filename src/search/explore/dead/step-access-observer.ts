@@ -5,26 +5,26 @@ import {
   MATCH_ALL_PATTERN,
   type SetWatcher,
 } from "../../../modelling/schema/drafts/access-watcher.ts";
-import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports, runRethrowingSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
 import { addBits, bitsIntersect } from "../../../modelling/schema/drafts/bits.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { bitCount } from "../../../modelling/schema/drafts/layout.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { leafValueType } from "../../../modelling/schema/leaves.ts";
-import { PlainDataFallback } from "../steps/body-call.ts";
+import { PlainDataActionRerunner } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
 import { stateDraftSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords } from "../steps/words.ts";
 import { type PackedBitField, readPackedBitField, writePackedBitField } from "./cells.ts";
 import { ReadDependencyLog } from "./need-log.ts";
-import type { FieldValues, ResettableStatePart } from "./rules.ts";
+import type { MessageFieldValues, ResettableStatePart } from "./rules.ts";
 import type { StateBitLayout } from "./state-map.ts";
 import {
+  type ActionBodyCall,
   type ActionCallWatcher,
-  type BodyCall,
   isSideEffectFree,
-  MAX_BODY_READS,
   MAX_ENUMERATED_MESSAGES,
+  MAX_READS_PER_ACTION_CALL,
   watchedCallSource,
 } from "./watched-call.ts";
 import { type WholeSetReadCause, WholeSetReadLog } from "./whole-reads.ts";
@@ -81,9 +81,9 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     this.#map = map;
     this.log = new ReadDependencyLog(map);
     this.#codes = map.leaves.map((_, leaf) => (triesValues ? map.fewCodesOf(leaf) : undefined));
-    const unit = new CodeUnit(this.#after, this, instance.accessPatterns);
+    const unit = new GeneratedCodeUnit(this.#after, this, instance.accessPatterns);
     const draft = stateDraftSource(unit, instance);
-    const runs = new PlainDataFallback(unit, instance);
+    const runs = new PlainDataActionRerunner(unit, instance);
     const before = unit.bind(this.#before, "before");
     const loops = instance.transitions.map((transition, action) =>
       choiceLoopsSource(
@@ -112,7 +112,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     this.#steps = [];
     this.#filterCells = [];
     try {
-      runWithSignalsMuted(() => runRethrowingSwallowed(this.#expand));
+      runDiscardingModelReports(() => runRethrowingSwallowed(this.#expand));
     } catch (error) {
       if (error instanceof Unforeseen) throw error;
     }
@@ -124,7 +124,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
   /** The parts of a leaf that the steps of a state need. The state may be unreachable, so nothing is recorded. */
   neededIn(state: Int32Array, leaf: number): ResettableStatePart[] {
     const parts: ResettableStatePart[] = [];
-    this.#trial = { leaf, lastLook: this.looks + MAX_BODY_READS };
+    this.#trial = { leaf, lastLook: this.looks + MAX_READS_PER_ACTION_CALL };
     this.log.unrecorded = parts;
     this.stepsOf(state, -1);
     this.#trial = this.log.unrecorded = undefined;
@@ -186,7 +186,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     return {
       match: (fields) => (fields === MATCH_ALL_PATTERN ? askForAll("noTest") : ask(fields)),
       has: (code) => {
-        const element = leafValueType(this.#map.leaves[leaf]!).decode(code) as FieldValues;
+        const element = leafValueType(this.#map.leaves[leaf]!).decode(code) as MessageFieldValues;
         // A loop over a set asks whether each element is still there.
         if (element !== this.#received) ask(element, !wholeReads.isReadIn(leaf, log.state));
         return false;
@@ -204,13 +204,13 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     leaf: number,
     test: (element: never) => unknown,
     sought: boolean,
-  ): readonly FieldValues[] | WholeSetReadCause {
+  ): readonly MessageFieldValues[] | WholeSetReadCause {
     const type = this.#map.messagesOf(leaf, MAX_ENUMERATED_MESSAGES);
     if (type === undefined) return "largeType";
     if (!isSideEffectFree(test)) return "impureTest";
     this.looks += type.size;
     try {
-      return runWithSignalsMuted(() =>
+      return runDiscardingModelReports(() =>
         runRethrowingSwallowed(() => type.values().filter((one) => Boolean(test(one as never)) === sought)),
       );
     } catch {
@@ -219,7 +219,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
   }
 
   /** Marks as needed all that was read to choose the parameters. */
-  beforeBody(call: BodyCall | undefined): void {
+  beforeBody(call: ActionBodyCall | undefined): void {
     if (this.#cells.length > 0) this.#filterCells = this.#cells.slice(-FILTER_CELLS);
     for (const leaf of this.#leaves) this.log.askForAll(leaf);
     this.#endCall();
@@ -228,7 +228,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     this.#received = draw && call!.choice[draw.parameter];
   }
 
-  afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown {
+  afterBody(call: ActionBodyCall, answer: unknown, draft: unknown): unknown {
     const before = this.#before;
     const after = this.#after;
     const result = this.#result;
@@ -256,7 +256,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
    * A leaf that a body has read is needed, unless the body does the same for each of its values. A step that only happens
    * to do so would make a poor rule, so this is asked only if the action is disabled, or may write the value back.
    */
-  #tryOtherValues(leaf: number, call: BodyCall, answer: unknown, draft: unknown): void {
+  #tryOtherValues(leaf: number, call: ActionBodyCall, answer: unknown, draft: unknown): void {
     const { log } = this;
     const { value, content } = log.ofLeaves[leaf]!;
     const codes = this.#codes[leaf];
@@ -277,7 +277,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
   #doesTheSame(
     codes: PackedBitField,
     code: number,
-    call: BodyCall,
+    call: ActionBodyCall,
     answer: unknown,
     draft: unknown,
   ): boolean {
@@ -287,9 +287,9 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     const stored = readPackedBitField(before, codes);
     writePackedBitField(before, codes, code);
     after.set(before);
-    this.#lastLook = this.looks + MAX_BODY_READS;
+    this.#lastLook = this.looks + MAX_READS_PER_ACTION_CALL;
     try {
-      const other = runWithSignalsMuted(() => call.again(draft));
+      const other = runDiscardingModelReports(() => call.again(draft));
       if (other === false || answer === false) return other === answer;
       if (readPackedBitField(after, codes) === code && readPackedBitField(result, codes) === stored) {
         // The value stays, even if the body has written it back.
@@ -307,19 +307,19 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
   }
 
   /** A message is needed where receiving it does more than take it off the network, or spend a fault. */
-  #noteReceipt({ action }: BodyCall): void {
+  #noteReceipt({ action }: ActionBodyCall): void {
     const { draws, leaves, bits, spent } = this.#map;
     const leaf = draws.find((draw) => draw.action === action)?.leaf;
     if (leaf === undefined) return;
     const before = this.#before;
     const result = this.#result;
-    const message = this.#received as FieldValues;
+    const message = this.#received as MessageFieldValues;
     const changed = result.map((word, i) => (word ^ before[i]!) & ~spent[i]!);
     const own = new Int32Array(changed.length);
     addBits(own, bits[leaf]!);
     const { type, address } = leaves[leaf]!;
     const othersIn = (state: Int32Array): string =>
-      JSON.stringify((type.load(state, address) as FieldValues[]).filter((one) => one !== message));
+      JSON.stringify((type.load(state, address) as MessageFieldValues[]).filter((one) => one !== message));
     const isUsed =
       changed.some((word, i) => (word & ~own[i]!) !== 0) ||
       (bitsIntersect(bits[leaf]!, changed) && othersIn(before) !== othersIn(result));

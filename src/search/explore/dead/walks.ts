@@ -3,10 +3,10 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { propertiesNamed } from "../../../modelling/model/instance.ts";
 import type { Property } from "../../../modelling/model/property.ts";
-import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../modelling/schema/drafts/alarm.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { Interner } from "../steps/interner.ts";
-import { PackedView } from "../steps/packed-view.ts";
+import { WordArrayInterner } from "../steps/interner.ts";
+import { PackedStateView } from "../steps/packed-view.ts";
 import { makeFixedSeedRandom, packedInitialStatesOrNone } from "../steps/sample.ts";
 import { withinTime } from "../steps/within-time.ts";
 import { readPackedBitField } from "./cells.ts";
@@ -66,11 +66,11 @@ class Walks {
   readonly #map: StateBitLayout;
   readonly #observer: StepAccessObserver;
   readonly #properties: readonly Property<unknown>[];
-  readonly #views: readonly [PackedView, PackedView];
-  readonly #numbers: Interner;
+  readonly #views: readonly [PackedStateView, PackedStateView];
+  readonly #numbers: WordArrayInterner;
   readonly #states: Int32Array[] = [];
   readonly #steps: ObservedStep[][] = [];
-  readonly #lookNumbers: Interner;
+  readonly #lookNumbers: WordArrayInterner;
   readonly #looks: { readonly touched: Int32Array; readonly states: number[] }[] = [];
   /** The codes that each cell has had, and the states that first showed one. Half of the walks begin there. */
   readonly #seen = new Map<number, Set<number>>();
@@ -84,9 +84,9 @@ class Walks {
     this.#map = map;
     this.#observer = new StepAccessObserver(map, patience > 0);
     this.#properties = propertiesNamed(instance, properties).map(([, property]) => property);
-    this.#views = [new PackedView(instance), new PackedView(instance)];
-    this.#numbers = new Interner(instance.words);
-    this.#lookNumbers = new Interner(instance.words);
+    this.#views = [new PackedStateView(instance), new PackedStateView(instance)];
+    this.#numbers = new WordArrayInterner(instance.words);
+    this.#lookNumbers = new WordArrayInterner(instance.words);
   }
 
   take(maxStates: number): SampledAccessEvidence {
@@ -154,7 +154,7 @@ class Walks {
       view.show(this.#states[number]!);
       if (property.kind === "step") earlier.show(this.#states[from]!);
       try {
-        runWithSignalsMuted(() => {
+        runDiscardingModelReports(() => {
           if (property.kind === "always") property.test(view.draft, part);
           else if (property.kind === "refines") property.view(view.draft);
           else if (property.kind === "step") property.test(earlier.draft, view.draft);
@@ -168,7 +168,7 @@ class Walks {
     }
   }
 
-  #noteLook({ touched }: PackedView, state: number): void {
+  #noteLook({ touched }: PackedStateView, state: number): void {
     const number = this.#lookNumbers.intern(touched);
     this.#looks[number] ??= { touched: touched.slice(), states: [] };
     this.#looks[number].states.push(state);

@@ -2,10 +2,10 @@
 
 import { originalFunctionText } from "../../../modelling/model/audit/sensors.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
-import { bodyCallSource, type PlainDataFallback } from "../steps/body-call.ts";
+import { bodyCallSource, type PlainDataActionRerunner } from "../steps/body-call.ts";
 
 /** A call of a body with one choice. */
-export interface BodyCall {
+export interface ActionBodyCall {
   readonly action: number;
   /** The parameters of the current call. */
   readonly choice: ParameterValues;
@@ -16,14 +16,14 @@ export interface BodyCall {
 export interface ActionCallWatcher {
   /** Whether the watcher wants to hear of the next call, and of the current one even if the action is not enabled. */
   readonly isAlert: boolean;
-  beforeBody(call: BodyCall): void;
+  beforeBody(call: ActionBodyCall): void;
   /** @returns `answer` */
-  afterBody(call: BodyCall, answer: unknown, draft: unknown): unknown;
+  afterBody(call: ActionBodyCall, answer: unknown, draft: unknown): unknown;
 }
 
 /** Like `bodyCallSource`, for the transition with the index `action`. */
 export function watchedCallSource(
-  runs: PlainDataFallback,
+  runs: PlainDataActionRerunner,
   watcher: ActionCallWatcher,
   { action, choice, before }: { readonly action: number; readonly choice: string; readonly before: string },
 ): string {
@@ -41,7 +41,7 @@ export function watchedCallSource(
 }
 
 /** A body that runs on values which no reachable state has may loop for ever. It is stopped after so many reads. */
-export const MAX_BODY_READS = 100_000;
+export const MAX_READS_PER_ACTION_CALL = 100_000;
 
 /** How long code may run on a value that no real state need have. */
 export const SPECULATIVE_RUN_MILLISECONDS = 4000;

@@ -6,10 +6,10 @@
  * are then looked up together, and after them each level of pairs, so that the cache misses overlap.
  */
 
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { type FoldedTuple, foldingTreeOf, TUPLE_NUMBERING_FUNCTIONS } from "./folding.ts";
 import { SUCCESSOR_CACHE_SIZE } from "./recent-source.ts";
-import { hashSource, type TupleDictionary, tupleSlotSource } from "./tuple-dictionary.ts";
+import { type TupleDictionary, tupleSlotSource, wordsHashSource } from "./tuple-dictionary.ts";
 
 const STATES_PER_FOLDING_BATCH = 64;
 
@@ -35,7 +35,7 @@ interface BatchFoldingOptions {
  * `numbers` has a row for each waiting state, with the number of each of its tuples, or 0 if that is not known yet. A *request* is the
  * index in `numbers` that a look-up fills, followed by the words of the tuple.
  */
-export function batchFoldingSource(unit: CodeUnit, options: BatchFoldingOptions): string {
+export function batchFoldingSource(unit: GeneratedCodeUnit, options: BatchFoldingOptions): string {
   const { tuples, words, before, send } = options;
   const { halves, all } = foldingTreeOf(words);
   const [sheets = [], ...pairLevels] = levelsOf(all);
@@ -108,13 +108,13 @@ function compareWithParentSource(tuple: FoldedTuple, before: string): string {
 function markIfRecentSource(sheets: readonly FoldedTuple[]): string {
   const numbers = sheets.map(numberSource);
   return `let h;
-    const place = (${hashSource(numbers)} & ${SUCCESSOR_CACHE_SIZE - 1}) * ${sheets.length};
+    const place = (${wordsHashSource(numbers)} & ${SUCCESSOR_CACHE_SIZE - 1}) * ${sheets.length};
     if (${numbers.map((number, i) => `recentSheets[place + ${i}] === ${number}`).join(" && ")}) marks[i] = ${REPEATED};
     else { ${numbers.map((number, i) => `recentSheets[place + ${i}] = ${number};`).join(" ")} }`;
 }
 
 /** Generates the function that answers all requests from one dictionary. It first touches their slots, and then their entries. */
-function answerRequestsSource(unit: CodeUnit, dictionary: TupleDictionary, kind: number): string {
+function answerRequestsSource(unit: GeneratedCodeUnit, dictionary: TupleDictionary, kind: number): string {
   const { width } = dictionary;
   const numberOf = TUPLE_NUMBERING_FUNCTIONS[kind]!;
   const places = unit.bind(dictionary.places, "places");

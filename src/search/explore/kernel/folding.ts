@@ -6,7 +6,7 @@
  * if their numbers are. A step changes few words, and the unchanged parts keep their numbers without a look-up.
  */
 
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import {
   internTuple,
   reserveTupleDictionary,
@@ -135,7 +135,7 @@ export interface TreeCompressionOptions {
  * `fold` look up only the parts that differ from it. `unfold(x, y)` unfolds a state into `w` alone.
  */
 export function treeCompressionSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   { tuples, words, before, makeRoom }: TreeCompressionOptions,
 ): string {
   const { halves, all } = foldingTreeOf(words);

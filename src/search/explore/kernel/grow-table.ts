@@ -8,7 +8,7 @@ import {
   type SlotLayout,
   slotCountOf,
   TABLE_OVERFLOW_SLOTS,
-  tableSizeOf,
+  visitedTableSizeOf,
   wordsPerTableShare,
 } from "./search-memory.ts";
 import { nextVisitedTableSize } from "./table-capacity.ts";
@@ -32,7 +32,7 @@ export function growVisitedTableShare(memory: SearchMemory, worker: number): voi
   const { table, slotWords } = memory;
   const start = worker * wordsPerTableShare(memory);
   const size = nextVisitedTableSize(memory);
-  const [end, newEnd] = [tableSizeOf(memory), size].map(
+  const [end, newEnd] = [visitedTableSizeOf(memory), size].map(
     (each) => start + slotWords * (slotCountOf(each) + TABLE_OVERFLOW_SLOTS),
   );
   touch(table, end!, newEnd!);

@@ -1,17 +1,17 @@
 /** Rebuilds the visited table from stored states: after a checkpoint is loaded, and for liveness checking. */
 
 import { eachWordSource } from "../steps/word-source.ts";
-import { type StoredStates, storedStates } from "./read-state.ts";
+import { type StoredStateReader, storedStateReaderOf } from "./read-state.ts";
 import {
-  bytesUsed,
   countStates,
   indexBitsFor,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
+  searchMemoryBytesUsed,
   slotCountOf,
   TABLE_OVERFLOW_SLOTS,
-  tableSizeOf,
+  visitedTableSizeOf,
   wordsPerTableShare,
 } from "./search-memory.ts";
 import {
@@ -31,7 +31,7 @@ import {
   writeSlotSource,
 } from "./visited-table-source.ts";
 
-type Index = (memory: SearchMemory, blocks: number, stored: StoredStates) => void;
+type Index = (memory: SearchMemory, blocks: number, stored: StoredStateReader) => void;
 
 /** Inserts all stored states, which must be distinct, into an empty table.  @returns whether there was room. */
 export function rebuildVisitedTable(memory: SearchMemory, maxBytes: number): boolean {
@@ -39,7 +39,7 @@ export function rebuildVisitedTable(memory: SearchMemory, maxBytes: number): boo
     if (!canReservationHoldTable(memory, nextVisitedTableSize(memory))) return false;
     advanceVisitedTableSize(memory);
   }
-  if (bytesUsed(memory) > maxBytes) return false;
+  if (searchMemoryBytesUsed(memory) > maxBytes) return false;
   enter(memory, isStateStoredInSlot(memory));
   return true;
 }
@@ -61,7 +61,7 @@ export function buildStateIndexTable(memory: SearchMemory): SearchMemory {
     indexBits: indexBitsFor(memory.control[SearchControlIndex.blocks]! * STATES_PER_BLOCK),
   };
   // Nothing is held any more, so the arena can cache the file.
-  storedStates(located, memory.arena);
+  storedStateReaderOf(located, memory.arena);
   clearVisitedTable(located);
   if (rebuildVisitedTable(located, Infinity)) return located;
   throw new RangeError(`${countStates(memory)} states are too many for liveness properties`);
@@ -71,7 +71,11 @@ export function clearVisitedTable(memory: SearchMemory): void {
   const { table, workers, slotWords } = memory;
   for (let share = 0; share < workers; share++) {
     const start = share * wordsPerTableShare(memory);
-    table.fill(0, start, start + slotWords * (slotCountOf(tableSizeOf(memory)) + TABLE_OVERFLOW_SLOTS));
+    table.fill(
+      0,
+      start,
+      start + slotWords * (slotCountOf(visitedTableSizeOf(memory)) + TABLE_OVERFLOW_SLOTS),
+    );
   }
 }
 
@@ -92,5 +96,5 @@ function enter(memory: SearchMemory, isInSlot: boolean): void {
       }
     }`;
   const index = new Function("memory", "blocks", "stored", text) as Index;
-  index(memory, control[SearchControlIndex.blocks]!, storedStates(memory));
+  index(memory, control[SearchControlIndex.blocks]!, storedStateReaderOf(memory));
 }

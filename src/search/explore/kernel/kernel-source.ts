@@ -2,20 +2,20 @@
  * Generates the model-specific parts of the kernel: the loops around action bodies, and the handling of each successor.
  */
 
-import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
+import { PURITY_BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import { originalFunctionText } from "../../../modelling/model/audit/sensors.ts";
-import { packedStepsFactoryOf } from "../../../modelling/model/generated-parts.ts";
+import { packedSuccessorFactoryOf } from "../../../modelling/model/generated-parts.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { PackedSuccessorGenerator } from "../../../modelling/model/packed-steps.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { DeadValueProof } from "../dead/proof.ts";
 import { watchedCallSource } from "../dead/watched-call.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
-import { bodyCallSource, PlainDataFallback } from "../steps/body-call.ts";
+import { bodyCallSource, PlainDataActionRerunner } from "../steps/body-call.ts";
 import { choiceLoopsSource } from "../steps/choice-loops.ts";
 import { synchronousResultCheckSource } from "../steps/contract.ts";
-import { stagedCallSource } from "../steps/derived-field.ts";
-import { eachWordSource, someWordSource } from "../steps/word-source.ts";
+import { stagedBodyCallSource } from "../steps/derived-field.ts";
+import { eachWordSource, orOverWordsSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords, CACHE_LINE_WORDS } from "../steps/words.ts";
 import { batchFoldingSource } from "./batch-folding-source.ts";
 import { treeCompressionSource } from "./folding.ts";
@@ -24,7 +24,7 @@ import type { PartitionRouter } from "./partition-router.ts";
 import { storedStateAccessSource } from "./read-state.ts";
 import { successorCacheSource, tinySuccessorCacheSource } from "./recent-source.ts";
 import { type SearchMemory, STATES_PER_BLOCK } from "./search-memory.ts";
-import { SpillListIndex } from "./spill-file.ts";
+import { SpillListFieldOffset } from "./spill-file.ts";
 import {
   hashTagSource,
   isStateStoredInSlot,
@@ -39,7 +39,7 @@ import {
 const TOGETHER = 2500;
 
 /** Which steps to report: none, those that change a bit of `Kernel.edgeMask`, or all. */
-export type ReportedEdges = "none" | "changes" | "all";
+export type EdgeReportingMode = "none" | "changes" | "all";
 
 /** The names that the generated code uses for its data. */
 interface Names {
@@ -48,7 +48,7 @@ interface Names {
   readonly edgeMask: string;
   readonly stateMask: string;
   readonly listener: string;
-  readonly edges: ReportedEdges;
+  readonly edges: EdgeReportingMode;
   /** Code that replaces the state in `w` with its representative; empty if no states are merged. */
   readonly canonicalize: string;
   /** It watches every call of a body. */
@@ -58,25 +58,29 @@ interface Names {
 }
 
 /** The parts of the kernel's source that depend on the model. */
-export class KernelSource {
-  readonly #reruns: PlainDataFallback;
-  readonly #unit: CodeUnit;
+export class SearchKernelSource {
+  readonly #reruns: PlainDataActionRerunner;
+  readonly #unit: GeneratedCodeUnit;
   readonly #instance: Instance;
   readonly #names: Names;
   /** The result of the first run of an audited step. */
   readonly #firstOutcome: Int32Array;
 
-  constructor(unit: CodeUnit, instance: Instance, names: Names) {
+  constructor(unit: GeneratedCodeUnit, instance: Instance, names: Names) {
     this.#unit = unit;
     this.#instance = instance;
     this.#names = names;
     this.#firstOutcome = new Int32Array(instance.words);
-    this.#reruns = new PlainDataFallback(unit, instance, true);
+    this.#reruns = new PlainDataActionRerunner(unit, instance, true);
   }
 
   /** For code beside the search, which needs only the successors: it reports no steps, and merges no states. */
-  static forSuccessors(unit: CodeUnit, instance: Instance, noting: Pick<Names, "note"> = {}): KernelSource {
-    return new KernelSource(unit, instance, {
+  static forSuccessors(
+    unit: GeneratedCodeUnit,
+    instance: Instance,
+    noting: Pick<Names, "note"> = {},
+  ): SearchKernelSource {
+    return new SearchKernelSource(unit, instance, {
       s: unit.bind(allocateOffHeapWords(instance.words), "before"),
       fired: unit.bind(new Float64Array(instance.transitions.length), "fired"),
       edgeMask: "",
@@ -101,7 +105,7 @@ export class KernelSource {
    * {@link TOGETHER}.
    */
   actions(isAudited: boolean): { functions: string; calls: string } {
-    const packed = packedStepsFactoryOf(this.#instance);
+    const packed = packedSuccessorFactoryOf(this.#instance);
     // Packed steps do not report their choice.
     if (packed !== undefined && this.#names.note === undefined) return this.#packed(packed(this.#instance));
     const groups: string[] = [];
@@ -123,7 +127,7 @@ export class KernelSource {
     };
   }
 
-  #packed(steps: PackedSteps): { functions: string; calls: string } {
+  #packed(steps: PackedSuccessorGenerator): { functions: string; calls: string } {
     const { listener } = this.#names;
     const tell = listener === "" ? "" : `if (told.length > 0) ${listener}.told(told);`;
     return {
@@ -180,7 +184,7 @@ export class KernelSource {
       const call =
         proof && index >= 0
           ? watchedCallSource(this.#reruns, proof, { action: index, choice, before: this.s })
-          : (index >= 0 ? stagedCallSource : bodyCallSource)(this.#reruns, transition, choice, this.s);
+          : (index >= 0 ? stagedBodyCallSource : bodyCallSource)(this.#reruns, transition, choice, this.s);
       return this.#step(index, call, isAudited, { tell, note: note?.(index, choice) });
     });
   }
@@ -198,7 +202,7 @@ export class KernelSource {
     const { s, fired, edgeMask, listener, edges } = this.#names;
     const restore = this.#copy(s, "w") + (this.#unit.marksWrites ? "dirty.is = 0;" : "");
     const changed = this.#unit.differsFrom(s);
-    const wrote = `${listener}.breach(${index}, "${BREACH_MESSAGES.wrote}", ${s});`;
+    const wrote = `${listener}.breach(${index}, "${PURITY_BREACH_MESSAGES.wrote}", ${s});`;
     if (index === -1)
       return `let given; if (${call} !== false) { ${this.#again(index, call)} ${listener}.taken(-1); emitFirst(); ${restore} } else if (${changed}) ${wrote}`;
     const ifRead = edges === "changes" ? `if (${this.#differsUnder(edgeMask)})` : "";
@@ -218,13 +222,13 @@ export class KernelSource {
   /** Generates a second run of an enabled body, which must give the same result. */
   #again(index: number | "action", call: string): string {
     const first = this.#unit.bind(this.#firstOutcome, "first");
-    const differs = this.#expression(someWordSource(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
+    const differs = this.#expression(orOverWordsSource(this.#words, (i) => `w[${i}] !== ${first}[${i}]`));
     const { listener } = this.#names;
     return `${this.#copy("w", first)} ${this.#copy(this.s, "w")}
       const answer = ${call};
       ${synchronousResultCheckSource("answer", (what) => `${listener}.breach(${index}, "${what}");`)}
       if (answer === false || ${differs}) {
-        ${listener}.breach(${index}, "${BREACH_MESSAGES.differs}", ${first});
+        ${listener}.breach(${index}, "${PURITY_BREACH_MESSAGES.differs}", ${first});
         ${this.#copy(first, "w")}
       }`;
   }
@@ -320,7 +324,7 @@ export class KernelSource {
     const { prepare, kept } = sentStateWordsSource(memory);
     const { disk } = memory;
     const findPlace = disk
-      ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${CACHE_LINE_WORDS} + ${SpillListIndex.held}]++;`
+      ? `const index = worker * ${disk.listRoom} + ${this.#unit.bind(disk.lists, "lists")}[worker * ${CACHE_LINE_WORDS} + ${SpillListFieldOffset.held}]++;`
       : `
       const by = keepsApart ? worker : ${worker};
       if (used[by] === ${STATES_PER_BLOCK}) {

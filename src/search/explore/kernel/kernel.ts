@@ -1,7 +1,7 @@
 /**
  * The hot loop, generated for one instance: take a state, run every action for every choice, and look the results up.
  *
- * Read `searchPlainly` in `../plain-search.ts` first: it is the same search in twenty lines, and the tests hold this one
+ * Read `runReferenceSearch` in `../plain-search.ts` first: it is the same search in twenty lines, and the tests hold this one
  * to it. Here a state takes this route, which `Search` starts for each state of a level:
  *
  *     load     kernel-source.ts  copies the state from the arena into `before` and `w`; folding.ts unfolds a wide one
@@ -19,7 +19,7 @@
  */
 
 import { type Instance, packState } from "../../../modelling/model/instance.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { permutedDeadValueProofOf } from "../dead/image-proof.ts";
 import type { DeadValueProof } from "../dead/proof.ts";
 import type { StubbornSteps } from "../reduce/stubborn.ts";
@@ -27,7 +27,7 @@ import type { PermutedDeadValueProof } from "../reduce/subjects.ts";
 import { eachWordSource, stateDraftSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords } from "../steps/words.ts";
 import { compressState } from "./folding.ts";
-import { KernelSource, type ReportedEdges } from "./kernel-source.ts";
+import { type EdgeReportingMode, SearchKernelSource } from "./kernel-source.ts";
 import { stateDeliverySource } from "./mail-source.ts";
 import { canonicalizeSource, type StateReductionOptions } from "./merge-options.ts";
 import type { PartitionRouter } from "./partition-router.ts";
@@ -56,7 +56,7 @@ export interface KernelListener {
   breach(index: number, what: string, than?: Int32Array): void;
 }
 
-export interface Kernel {
+export interface SearchKernel {
   /** The state that steps are taken from, and the one they lead to. */
   readonly before: Int32Array;
   readonly after: Int32Array;
@@ -95,7 +95,7 @@ export interface Kernel {
 export interface KernelOptions extends StateReductionOptions {
   readonly memory: SearchMemory;
   readonly listener: KernelListener;
-  readonly edges: ReportedEdges;
+  readonly edges: EdgeReportingMode;
   /** Which of the memory's workers this is. */
   readonly worker: number;
   /** Look-ups end once the reason to stop is at least this `StopReason`. */
@@ -109,7 +109,7 @@ export interface KernelOptions extends StateReductionOptions {
 }
 
 /** Which steps must be reported for these properties. */
-export function edgesToReportFor(properties: Instance["properties"]): ReportedEdges {
+export function edgeReportingModeFor(properties: Instance["properties"]): EdgeReportingMode {
   const kinds = properties.map(([, { kind }]) => kind);
   if (kinds.includes("step")) return "all";
   return kinds.includes("refines") || kinds.includes("atEnd") ? "changes" : "none";
@@ -118,11 +118,11 @@ export function edgesToReportFor(properties: Instance["properties"]): ReportedEd
 export function compileKernel(
   instance: Instance,
   { memory, listener, edges, worker, dropsFrom, groups, dead, proof, stubborn, router }: KernelOptions,
-): Kernel {
+): SearchKernel {
   const { words, transitions } = instance;
   const makeRoom = (): boolean => listener.makeRoom();
   const after = proof?.after ?? allocateOffHeapWords(words);
-  const unit = new CodeUnit(after, proof?.accesses, instance.accessPatterns, true);
+  const unit = new GeneratedCodeUnit(after, proof?.accesses, instance.accessPatterns, true);
   const draft = stateDraftSource(unit, instance);
   const before = proof?.before ?? allocateOffHeapWords(words);
   const fired = new Float64Array(new ArrayBuffer(8 * transitions.length));
@@ -130,7 +130,7 @@ export function compileKernel(
   const stateMask = allocateOffHeapWords(words);
 
   const listening = unit.bind(listener, "listener");
-  const source = new KernelSource(unit, instance, {
+  const source = new SearchKernelSource(unit, instance, {
     s: unit.bind(before, "before"),
     fired: unit.bind(fired, "fired"),
     edgeMask: unit.bind(edgeMask, "edgeMask"),
@@ -207,6 +207,9 @@ export function compileKernel(
   return { before, after, edgeMask, stateMask, fired, imageProof, ...functions };
 }
 
-type Generated = Omit<Kernel, "before" | "after" | "edgeMask" | "stateMask" | "fired" | "imageProof"> & {
+type Generated = Omit<
+  SearchKernel,
+  "before" | "after" | "edgeMask" | "stateMask" | "fired" | "imageProof"
+> & {
   readonly trials: readonly (() => void)[];
 };

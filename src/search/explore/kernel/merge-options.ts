@@ -1,13 +1,18 @@
 /** The reductions that merge states: each state is replaced with its representative before it is looked up. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { idSiteOfValue, idSitesOfSort } from "../../../modelling/schema/moved-ids.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { idFieldPathOfValue, idFieldPathsOfSort } from "../../../modelling/schema/moved-ids.ts";
 import { compileDeadValueRules } from "../dead/applied-rules.ts";
 import { compileDeadValueReset } from "../dead/reset.ts";
 import type { DeadValues } from "../dead/rules.ts";
 import { stateBitLayoutOf } from "../dead/state-map.ts";
-import { Canonicalizer, type IdGroup, instanceStateLeaves, movedIdsOf } from "../reduce/symmetry.ts";
+import {
+  Canonicalizer,
+  type IdGroup,
+  idPermutationEffectOf,
+  instanceStateLeaves,
+} from "../reduce/symmetry.ts";
 
 export interface StateReductionOptions {
   /** Interchangeable ids, for symmetry reduction. */
@@ -40,9 +45,9 @@ export function canonicalizerOf(
   // A site is all leaves of a pattern, and rules may cover only some of them.
   const fixed = reset
     .filter(({ pattern }) => leaves.every((leaf) => leaf.pattern !== pattern || reset.includes(leaf)))
-    .map(idSiteOfValue);
+    .map(idFieldPathOfValue);
   const withoutFixed = (group: IdGroup): IdGroup => {
-    const sites = group.sites ?? idSitesOfSort(leaves, movedIdsOf(instance, group).sort);
+    const sites = group.sites ?? idFieldPathsOfSort(leaves, idPermutationEffectOf(instance, group).sort);
     return { ...group, sites: sites.filter((site) => !fixed.includes(site)) };
   };
   return new Canonicalizer(instance, words, fixed.length > 0 ? groups.map(withoutFixed) : groups);
@@ -50,7 +55,7 @@ export function canonicalizerOf(
 
 /** Generates calls that replace the state in `words` with its representative; empty if no states are merged. */
 export function canonicalizeSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   instance: Instance,
   words: Int32Array,
   merging: StateReductionOptions,

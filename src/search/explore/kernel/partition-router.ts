@@ -5,7 +5,7 @@
  */
 
 import { type MessagePort, receiveMessageOnPort } from "node:worker_threads";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { eachWordSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords } from "../steps/words.ts";
 
@@ -79,7 +79,7 @@ export class PartitionRouter {
    * unfolded words, since each machine has its own dictionaries. It differs from the tag, so that a partition's states
    * fill its table evenly.
    */
-  exitSource(unit: CodeUnit, isRelevant: string): string {
+  exitSource(unit: GeneratedCodeUnit, isRelevant: string): string {
     const { index, count } = this.#task.partitionId;
     const words = this.#words;
     const [lanes, filled] = [unit.bind(this.#lanes, "lanes"), unit.bind(this.#filled, "filled")];

@@ -1,11 +1,11 @@
 /** Finds predecessors of given states among the stored ones. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { everyWordSource, stateDraftSource } from "../steps/word-source.ts";
+import { andOverWordsSource, stateDraftSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords } from "../steps/words.ts";
-import { KernelSource } from "./kernel-source.ts";
+import { SearchKernelSource } from "./kernel-source.ts";
 import { canonicalizeSource, type StateReductionOptions } from "./merge-options.ts";
 import type { SearchMemory } from "./search-memory.ts";
 
@@ -64,8 +64,8 @@ const NONE: readonly number[] = [];
 function compile(instance: Instance, memory: SearchMemory, merging: StateReductionOptions): Look {
   const { words } = instance;
   const after = allocateOffHeapWords(words);
-  const unit = new CodeUnit(after, undefined, instance.accessPatterns);
-  const source = KernelSource.forSuccessors(unit, instance);
+  const unit = new GeneratedCodeUnit(after, undefined, instance.accessPatterns);
+  const source = SearchKernelSource.forSuccessors(unit, instance);
   const actions = source.actions(false);
   const draft = stateDraftSource(unit, instance);
   return unit.evaluate(`(() => {
@@ -76,7 +76,7 @@ function compile(instance: Instance, memory: SearchMemory, merging: StateReducti
     function emit() {
       ${canonicalizeSource(unit, instance, after, merging)}
       for (let at = 0, i = 0; at < targets.length; at += ${words}, i++) {
-        if (${everyWordSource(words, (i) => `w[${i}] === targets[at + ${i}]`)}) {
+        if (${andOverWordsSource(words, (i) => `w[${i}] === targets[at + ${i}]`)}) {
           hits[i] = 1;
           isHit = true;
         }

@@ -3,7 +3,7 @@
  * together.
  */
 
-import { eachWordSource, everyWordSource } from "../steps/word-source.ts";
+import { andOverWordsSource, eachWordSource } from "../steps/word-source.ts";
 import { hashTagSource } from "./visited-table-source.ts";
 
 /** Successors in the cache. Four times as many tiny ones still fit into a core's own cache. */
@@ -23,7 +23,7 @@ export function successorCacheSource(words: readonly string[]): RecentSource {
     declare: `const recentTags = new Int32Array(${SUCCESSOR_CACHE_SIZE}), recent = new Int32Array(${SUCCESSOR_CACHE_SIZE * length});`,
     pass: `${hashTagSource(words)}
       const slot = tag >>> ${32 - Math.log2(SUCCESSOR_CACHE_SIZE)}, place = slot * ${length};
-      if (recentTags[slot] === tag && ${everyWordSource(length, (i) => `recent[place + ${i}] === ${words[i]}`)}) return;
+      if (recentTags[slot] === tag && ${andOverWordsSource(length, (i) => `recent[place + ${i}] === ${words[i]}`)}) return;
       recentTags[slot] = tag;
       ${eachWordSource(length, (i) => `recent[place + ${i}] = ${words[i]};`)}`,
   };

@@ -12,7 +12,7 @@
 import { reservableBytes } from "../../../base/address-space.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { CACHE_LINE_WORDS, sharedWords } from "../steps/words.ts";
+import { allocateSharedWords, CACHE_LINE_WORDS } from "../steps/words.ts";
 import { wordsPerActivityRecord } from "../steps/worker-activity.ts";
 import { reserveTreeCompression } from "./folding.ts";
 import {
@@ -56,7 +56,7 @@ const MAX_HELD = 2 ** 28;
 /** A search that resets dead values runs out of time long before memory, so it keeps longer states whole. */
 const MAX_WHOLE_REDUCED = 12;
 /** The most levels of a search: more than there is time for. */
-export const MAX_DEPTH = 1 << 26;
+export const MAX_SEARCH_DEPTH = 1 << 26;
 
 /** Indices of the control words. Those that are written all the time have cache lines of their own. */
 export const SearchControlIndex = {
@@ -169,7 +169,7 @@ export interface SearchMemory extends SlotLayout {
  * Reserves memory for the states of an instance, at most `wantedBytes` for the arena and the table together.
  * @throws RangeError if not even a small part of it is available.
  */
-export function reserveMemory(
+export function reserveSearchMemory(
   { words, isTiny, resetsDead }: PackedStateSize & { readonly resetsDead?: boolean },
   wantedBytes: number,
   workers: number,
@@ -203,19 +203,19 @@ export function reserveMemory(
     slotWords,
     indexBits: indexBitsFor(inArena),
     workers,
-    control: sharedWords(SearchControlIndex.length),
-    arena: sharedWords(Math.min(inArena * kept, 2 ** 32 - STATES_PER_BLOCK)),
+    control: allocateSharedWords(SearchControlIndex.length),
+    arena: allocateSharedWords(Math.min(inArena * kept, 2 ** 32 - STATES_PER_BLOCK)),
     disk,
     tuples: areFolded ? reserveTreeCompression(words, bytes) : [],
-    fill: sharedWords(blocks),
-    origin: sharedWords(blocks),
-    table: sharedWords((2 ** tableBits + TABLE_OVERFLOW_SLOTS) * slotWords * workers),
-    mail: sharedWords(parcels * wordsPerStateBatch(kept)),
-    posted: sharedWords(parcels * CACHE_LINE_WORDS),
-    levels: sharedWords(MAX_DEPTH + 2),
-    stateMask: sharedWords(words),
+    fill: allocateSharedWords(blocks),
+    origin: allocateSharedWords(blocks),
+    table: allocateSharedWords((2 ** tableBits + TABLE_OVERFLOW_SLOTS) * slotWords * workers),
+    mail: allocateSharedWords(parcels * wordsPerStateBatch(kept)),
+    posted: allocateSharedWords(parcels * CACHE_LINE_WORDS),
+    levels: allocateSharedWords(MAX_SEARCH_DEPTH + 2),
+    stateMask: allocateSharedWords(words),
     transitions: new Float64Array(new SharedArrayBuffer(4 * CACHE_LINE_WORDS * workers)),
-    activity: sharedWords(workers * wordsPerActivityRecord(words)),
+    activity: allocateSharedWords(workers * wordsPerActivityRecord(words)),
   };
   memory.control[SearchControlIndex.tableBits] = firstBits;
   memory.control[SearchControlIndex.awake] = workers;
@@ -237,12 +237,12 @@ type BuffersOf<Parts> = Parts extends ArrayBufferView
   ? Extent
   : { readonly [part in keyof Parts]: BuffersOf<Parts[part]> };
 
-export function buffersOf(memory: SearchMemory): MemoryBuffers {
+export function searchMemoryBuffersOf(memory: SearchMemory): MemoryBuffers {
   return mapParts(memory, ({ buffer, byteLength }: Extent) => ({ buffer, byteLength }));
 }
 
 /** Creates views of the memory that another thread reserved. */
-export function attachMemory(buffers: MemoryBuffers): SearchMemory {
+export function attachSearchMemory(buffers: MemoryBuffers): SearchMemory {
   return mapParts(buffers, ({ buffer, byteLength }: Extent, part) =>
     part === "transitions" ? new Float64Array(buffer) : new Int32Array(buffer, 0, byteLength / 4),
   );
@@ -279,7 +279,7 @@ export function allocateStateBlock(
   for (;;) {
     const block = Atomics.load(control, SearchControlIndex.blocks);
     const hasRoom = block < fill.length && (block + 1) * STATES_PER_BLOCK * kept <= arena.length;
-    if (!hasRoom || bytesUsed(memory, interned) + bytesOfBlock(kept) > maxBytes) return -1;
+    if (!hasRoom || searchMemoryBytesUsed(memory, interned) + bytesOfBlock(kept) > maxBytes) return -1;
     if (Atomics.compareExchange(control, SearchControlIndex.blocks, block, block + 1) === block) return block;
   }
 }
@@ -301,7 +301,7 @@ export function currentLevelBlockRange({
 const WIDTH = 8;
 
 /** Whether the blocks that a level can leave partly empty, one for each pair of workers, are few among all its blocks. */
-export function isLevelWide(memory: SearchMemory): boolean {
+export function isSearchLevelLarge(memory: SearchMemory): boolean {
   const [start, end] = currentLevelBlockRange(memory);
   return end - start > WIDTH * memory.workers ** 2;
 }
@@ -337,7 +337,10 @@ export function countStates({ control, disk }: SearchMemory): number {
 }
 
 /** Bytes that states and table really occupy, with the dictionaries of `interned` values. */
-export function bytesUsed(memory: SearchMemory, interned: readonly InternedType<unknown>[] = []): number {
+export function searchMemoryBytesUsed(
+  memory: SearchMemory,
+  interned: readonly InternedType<unknown>[] = [],
+): number {
   const { control, disk, kept } = memory;
   const held = disk ? Math.max(countStatesHeldInMemory(disk), disk.control[SpillControlIndex.peakHeld]!) : 0;
   const states = control[SearchControlIndex.blocks]! * bytesOfBlock(disk ? 0 : kept) + 4 * kept * held;
@@ -347,17 +350,17 @@ export function bytesUsed(memory: SearchMemory, interned: readonly InternedType<
 }
 
 /** The size of a share of the table, as the values of {@link SearchControlIndex.tableBits} and {@link SearchControlIndex.tableHalf}. */
-export type TableSize = readonly [bits: number, half: number];
+export type VisitedTableSize = readonly [bits: number, half: number];
 
-export function tableSizeOf({ control }: SearchMemory): TableSize {
+export function visitedTableSizeOf({ control }: SearchMemory): VisitedTableSize {
   return [control[SearchControlIndex.tableBits]!, control[SearchControlIndex.tableHalf]!];
 }
 
-export function slotCountOf([bits, half]: TableSize): number {
+export function slotCountOf([bits, half]: VisitedTableSize): number {
   return 2 ** bits * (1 + half / 2);
 }
 
-export function bytesOfVisitedTable(memory: SearchMemory, size = tableSizeOf(memory)): number {
+export function bytesOfVisitedTable(memory: SearchMemory, size = visitedTableSizeOf(memory)): number {
   const { workers, slotWords } = memory;
   return workers * slotCountOf(size) * 4 * slotWords;
 }

@@ -7,7 +7,7 @@
  */
 
 import { getSystemErrorMap } from "node:util";
-import { CACHE_LINE_WORDS, sharedWords } from "../steps/words.ts";
+import { allocateSharedWords, CACHE_LINE_WORDS } from "../steps/words.ts";
 
 export interface SpillFileOptions {
   /** The descriptor of a file that is open for reading and writing. The caller closes it when nobody needs the states any more. */
@@ -22,7 +22,7 @@ export interface SpillFile extends Pick<SpillFileOptions, "file" | "maxBytes"> {
   /** The length at which an owner's list counts as full, and its capacity, which is one batch more. */
   readonly listLimit: number;
   readonly listRoom: number;
-  /** For each owner, {@link CACHE_LINE_WORDS} words apart: see {@link SpillListIndex}. */
+  /** For each owner, {@link CACHE_LINE_WORDS} words apart: see {@link SpillListFieldOffset}. */
   readonly lists: Int32Array;
   /** A bit for each place in the arena, set where a spill has found that state in the file. */
   readonly duplicates: Int32Array;
@@ -30,7 +30,7 @@ export interface SpillFile extends Pick<SpillFileOptions, "file" | "maxBytes"> {
   readonly control: Int32Array;
 }
 
-export const SpillListIndex = {
+export const SpillListFieldOffset = {
   held: 0,
   /** The first state that is pending. */
   pendingFrom: 1,
@@ -64,20 +64,20 @@ export function reserveSpillFile(
     maxBytes,
     listLimit,
     listRoom,
-    lists: sharedWords(workers * CACHE_LINE_WORDS),
-    duplicates: sharedWords(Math.ceil((workers * listRoom) / 32)),
-    control: sharedWords(SpillControlIndex.length),
+    lists: allocateSharedWords(workers * CACHE_LINE_WORDS),
+    duplicates: allocateSharedWords(Math.ceil((workers * listRoom) / 32)),
+    control: allocateSharedWords(SpillControlIndex.length),
   };
 }
 
 export function countStatesHeldInMemory({ lists }: SpillFile): number {
   let held = 0;
-  for (let at = SpillListIndex.held; at < lists.length; at += CACHE_LINE_WORDS) held += lists[at]!;
+  for (let at = SpillListFieldOffset.held; at < lists.length; at += CACHE_LINE_WORDS) held += lists[at]!;
   return held;
 }
 
 export function hasFullSpillList({ lists, listLimit }: SpillFile): boolean {
-  for (let at = SpillListIndex.held; at < lists.length; at += CACHE_LINE_WORDS)
+  for (let at = SpillListFieldOffset.held; at < lists.length; at += CACHE_LINE_WORDS)
     if (lists[at]! >= listLimit) return true;
   return false;
 }

@@ -8,7 +8,7 @@
  * once.
  */
 
-import { everyWordSource } from "../steps/word-source.ts";
+import { andOverWordsSource } from "../steps/word-source.ts";
 import { allocateOffHeapWords, CACHE_LINE_WORDS } from "../steps/words.ts";
 import { clearVisitedTable } from "./index-states.ts";
 import {
@@ -26,7 +26,7 @@ import {
   SPILL_FILE_AT_LIMIT,
   SpillControlIndex,
   type SpillFile,
-  SpillListIndex,
+  SpillListFieldOffset,
 } from "./spill-file.ts";
 import { readWords, writeWords } from "./state-file.ts";
 import {
@@ -113,10 +113,10 @@ export class DiskSpiller {
     const { arena, kept } = this.#memory;
     const { lists, listRoom, duplicates } = this.#disk;
     const list = lists.subarray(owner * CACHE_LINE_WORDS);
-    if (list[SpillListIndex.held]! > listRoom) throw new Error("a list of held states has overflowed");
+    if (list[SpillListFieldOffset.held]! > listRoom) throw new Error("a list of held states has overflowed");
     const chunk = this.#chunk;
-    const end = owner * listRoom + list[SpillListIndex.held]!;
-    for (let place = owner * listRoom + list[SpillListIndex.pendingFrom]!; place < end; ) {
+    const end = owner * listRoom + list[SpillListFieldOffset.held]!;
+    for (let place = owner * listRoom + list[SpillListFieldOffset.pendingFrom]!; place < end; ) {
       let count = 0;
       for (; place < end && count < CHUNK * STATES_PER_BLOCK; place++) {
         if ((duplicates[place >>> 5]! & (1 << place)) !== 0) continue;
@@ -125,7 +125,7 @@ export class DiskSpiller {
       }
       if (!this.#append(count, owner)) return false;
     }
-    list[SpillListIndex.pendingFrom] = list[SpillListIndex.held]!;
+    list[SpillListFieldOffset.pendingFrom] = list[SpillListFieldOffset.held]!;
     return true;
   }
 
@@ -194,7 +194,7 @@ function compileMark(memory: SearchMemory, disk: SpillFile): Mark {
           for (let at = homes[i], entry; (entry = table[at]) !== 0; at += ${slotWords}) {
             if (!(${hasFingerprintSource(memory, "entry", "mark")})) continue;
             const state = ${stateOffsetSource(memory, "entry")};
-            if (!(${everyWordSource(kept, (i) => `arena[state + ${i}] === ${words[i]}`)})) continue;
+            if (!(${andOverWordsSource(kept, (i) => `arena[state + ${i}] === ${words[i]}`)})) continue;
             const place = state / ${kept};
             Atomics.or(duplicates, place >>> 5, 1 << place);
             break;

@@ -2,14 +2,14 @@
 
 import {
   bytesOfVisitedTable,
-  bytesUsed,
   countStates,
   SearchControlIndex,
   type SearchMemory,
+  searchMemoryBytesUsed,
   slotCountOf,
   TABLE_OVERFLOW_SLOTS,
-  type TableSize,
-  tableSizeOf,
+  type VisitedTableSize,
+  visitedTableSizeOf,
   wordsPerTableShare,
 } from "./search-memory.ts";
 import { countStatesHeldInMemory } from "./spill-file.ts";
@@ -23,8 +23,8 @@ const MAX_DOUBLING_BITS = 22;
 const MAX_DOUBLING_PART = 1 / 64;
 
 /** The size that the table grows to. A large table of one-word slots grows in smaller steps, which costs time and saves memory. */
-export function nextVisitedTableSize(memory: SearchMemory): TableSize {
-  const [bits, half] = tableSizeOf(memory);
+export function nextVisitedTableSize(memory: SearchMemory): VisitedTableSize {
+  const [bits, half] = visitedTableSizeOf(memory);
   const isSmall = bits < MAX_DOUBLING_BITS && 2 ** bits <= MAX_DOUBLING_PART * wordsPerTableShare(memory);
   return memory.slotWords === 1 && half === 0 && !isSmall ? [bits, 1] : [bits + 1, 0];
 }
@@ -45,11 +45,11 @@ export function isTableCrowded(
   states = memory.disk ? countStatesHeldInMemory(memory.disk) : countStates(memory),
 ): boolean {
   const { workers, slotWords } = memory;
-  return states > workers * slotCountOf(tableSizeOf(memory)) * LOAD_LIMITS[slotWords]!;
+  return states > workers * slotCountOf(visitedTableSizeOf(memory)) * LOAD_LIMITS[slotWords]!;
 }
 
 /** Whether shares of this size fit into the reserved table. */
-export function canReservationHoldTable(memory: SearchMemory, size: TableSize): boolean {
+export function canReservationHoldTable(memory: SearchMemory, size: VisitedTableSize): boolean {
   return (slotCountOf(size) + TABLE_OVERFLOW_SLOTS) * memory.slotWords <= wordsPerTableShare(memory);
 }
 
@@ -57,5 +57,5 @@ export function canReservationHoldTable(memory: SearchMemory, size: TableSize): 
 export function canGrowVisitedTable(memory: SearchMemory, maxBytes = Infinity): boolean {
   const next = nextVisitedTableSize(memory);
   const more = bytesOfVisitedTable(memory, next) - bytesOfVisitedTable(memory);
-  return canReservationHoldTable(memory, next) && bytesUsed(memory) + more <= maxBytes;
+  return canReservationHoldTable(memory, next) && searchMemoryBytesUsed(memory) + more <= maxBytes;
 }

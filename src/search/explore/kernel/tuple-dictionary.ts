@@ -5,7 +5,7 @@
  * needs no synchronization. A worker that adds a tuple claims only its slot.
  */
 
-import { CACHE_LINE_WORDS, sharedWords } from "../steps/words.ts";
+import { allocateSharedWords, CACHE_LINE_WORDS } from "../steps/words.ts";
 
 export interface TupleDictionary {
   /** Words of a tuple. */
@@ -43,25 +43,25 @@ const MAX_WORKERS = 1024;
 export function reserveTupleDictionary(width: number, bytes: number): TupleDictionary {
   const wanted = Math.ceil(Math.log2(bytes / (4 * width + 4 / CROWDED) / CROWDED));
   const slots = 2 ** Math.min(MAX_BITS, Math.max(FIRST_BITS, wanted));
-  const counts = sharedWords(Count.length);
+  const counts = allocateSharedWords(Count.length);
   counts[Count.bits] = FIRST_BITS;
   return {
     width,
-    entries: sharedWords(Math.min(slots * CROWDED * width, 2 ** 31)),
-    places: sharedWords(slots),
+    entries: allocateSharedWords(Math.min(slots * CROWDED * width, 2 ** 31)),
+    places: allocateSharedWords(slots),
     counts,
   };
 }
 
 /** Generates a hash of some words. The code needs a variable `h`. */
-export function hashSource(words: readonly string[]): string {
+export function wordsHashSource(words: readonly string[]): string {
   const rounds = words.map((word) => `h = Math.imul(h ^ ${word}, 0x9e3779b1), h ^= h >>> 15`);
   return `(h = 0x2545f491, ${rounds.join(", ")}, h = Math.imul(h, 0x85ebca6b), h ^ (h >>> 13))`;
 }
 
 /** Generates the home slot of a tuple. `counts` names the dictionary's {@link TupleDictionary.counts}. */
 export function tupleSlotSource(words: readonly string[], counts: string): string {
-  return `${hashSource(words)} & ${tupleSlotMaskSource(counts)}`;
+  return `${wordsHashSource(words)} & ${tupleSlotMaskSource(counts)}`;
 }
 
 export function tupleSlotMaskSource(counts: string): string {

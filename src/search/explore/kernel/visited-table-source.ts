@@ -3,7 +3,7 @@
  * states.
  */
 
-import { everyWordSource } from "../steps/word-source.ts";
+import { andOverWordsSource } from "../steps/word-source.ts";
 import {
   SearchControlIndex,
   type SearchMemory,
@@ -165,7 +165,7 @@ export function visitedLookUpSource({ memory, dropsFrom }: VisitedLookUpOptions)
         if (other !== 0 && ${hasFingerprintSource(memory, "other", slotFingerprintSource(memory, "(mail[e] | 1)"))}) touched ^= arena[${stateOffsetSource(memory, "other")}];
       }`;
   const enter = isInSlot ? "table[at] = mark; table[at + 1] = mail[e + 1];" : writeSlotSource(memory);
-  return `function isAt(state, e) { return ${everyWordSource(kept, (i) => `arena[state + ${i}] === mail[e + ${i + 1}]`)}; }
+  return `function isAt(state, e) { return ${andOverWordsSource(kept, (i) => `arena[state + ${i}] === mail[e + ${i + 1}]`)}; }
   function lookUp(from, n, sender, owner) {
     if (control[${SearchControlIndex.stop}] >= ${dropsFrom}) return;
     const share = ${memory.workers === 1 ? 0 : `owner * ${wordsPerTableShare(memory)}`}, end = from + n * ${entry};

@@ -3,7 +3,7 @@
 import { compareStates, type Instance } from "../../../modelling/model/instance.ts";
 import type { StateReductionOptions } from "../kernel/merge-options.ts";
 import { PredecessorFinder } from "../kernel/predecessor-finder.ts";
-import { readState } from "../kernel/read-state.ts";
+import { readStoredState } from "../kernel/read-state.ts";
 import { type SearchMemory, STATES_PER_BLOCK } from "../kernel/search-memory.ts";
 import type { Interruptible } from "./interruptible.ts";
 
@@ -93,7 +93,7 @@ export class BackwardPathFinder {
       for (let index = block * STATES_PER_BLOCK, end = index + fill[block]!; index < end; index++) {
         const ahead = this.#finder.from(index);
         if (ahead.length === 0) continue;
-        const state = readState(this.#memory, index);
+        const state = readStoredState(this.#memory, index);
         for (const i of ahead) {
           const known = least.get(i);
           if (known === undefined || compareStates(this.#instance, state, known.state) < 0)

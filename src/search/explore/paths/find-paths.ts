@@ -16,12 +16,12 @@ import { canonicalizerOf, deadValueResetter, type StateReductionOptions } from "
 import type { SearchMemory } from "../kernel/search-memory.ts";
 import { shortestEquivalentSwaps } from "../reduce/shortest-exchanges.ts";
 import type { Canonicalizer } from "../reduce/symmetry.ts";
-import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../steps/enabled-steps.ts";
 import { BackwardPathFinder, type PathNode } from "./backward-path-finder.ts";
 import type { Interruptible } from "./interruptible.ts";
 
 /** A shortest path to a state, as plain data. */
-export interface Path {
+export interface PlainDataPath {
   readonly first: object;
   readonly steps: readonly PlainStep[];
 }
@@ -66,7 +66,7 @@ export class ShortestPathBuilder {
   readonly #words: Int32Array;
   readonly #reset: (() => void) | undefined;
   #canonicalizer: Canonicalizer | undefined;
-  #steps: EnabledSteps | undefined;
+  #steps: EnabledStepEnumerator | undefined;
 
   constructor(instance: Instance, searched: Searched, goals: readonly PathGoal[]) {
     this.#instance = instance;
@@ -80,7 +80,7 @@ export class ShortestPathBuilder {
   }
 
   /** The path to one of the goals.  @throws Disagreement if the plain implementation cannot follow. */
-  *to(goal: PathGoal): Interruptible<Path> {
+  *to(goal: PathGoal): Interruptible<PlainDataPath> {
     const end = this.#nodes.get(goal)!;
     yield* this.#waysBack.find(end);
     const nodes: PathNode[] = [];
@@ -133,7 +133,7 @@ export class ShortestPathBuilder {
 
   /** The first step from the node's predecessor to a state that the node represents. */
   #stepTo({ state, depth, before }: PathNode): { readonly action: number; readonly after: Int32Array } {
-    this.#steps ??= new EnabledSteps(this.#instance);
+    this.#steps ??= new EnabledStepEnumerator(this.#instance);
     let thrown: unknown;
     try {
       this.#steps.of(before!.state);
@@ -202,7 +202,7 @@ export function* replayStates(
   instance: Instance,
   [first, ...rest]: readonly object[],
   actions: readonly (string | undefined)[] = [],
-): Interruptible<Path> {
+): Interruptible<PlainDataPath> {
   const taken: PlainStep[] = [];
   const nodes = blackBoxOf(instance);
   const like = (state: object): IsSought => (nodes ? (other) => nodes.areAlike(other, state) : sameAs(state));

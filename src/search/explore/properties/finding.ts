@@ -12,7 +12,7 @@ export interface Finding {
 }
 
 /** What the properties have found so far, in a form that can be sent between threads. */
-export interface Findings {
+export interface ViolationsAndWitnesses {
   /** The least violation of each violated property. */
   readonly violations: readonly Finding[];
   /** The least first witness of each `sometimes` property, and of each event as `property/event`. */
@@ -25,19 +25,19 @@ export interface Findings {
 }
 
 /** The key that counts the terminal states on which an `atEnd` property was evaluated: an event with an empty name. */
-export const terminalCountKey = (property: string): string => qualifiedEventName(property, "");
+export const terminalStateCountKey = (property: string): string => qualifiedEventName(property, "");
 
 /**
  * The key that counts a detail reported by steps: an event of no property. The empty detail marks steps that were not
  * counted.
  */
-export const detailCountKey = (what: string): string => qualifiedEventName("", what);
+export const stepDetailCountKey = (what: string): string => qualifiedEventName("", what);
 
 /** The key that is above 0 once a property has compared a log or an answer with a view. Unlike an event, it has no slash. */
-export const VIEW_COMPARED_KEY = "compared";
+export const VIEW_COMPARISON_COUNT_KEY = "compared";
 
 /** Receives a finding. */
-export type OnFinding = (finding: Omit<Finding, "property">) => void;
+export type FindingCallback = (finding: Omit<Finding, "property">) => void;
 
 /** The count of one event of a specification. */
 export interface EventCounter {
@@ -45,11 +45,15 @@ export interface EventCounter {
   /** The least depth at which a step has shown the event. */
   firstDepth: number;
   /** Receives each step that may be the event's first occurrence. */
-  readonly witnessed: OnFinding;
+  readonly witnessed: FindingCallback;
 }
 
 /** Keeps a finding if it is the least of its property. */
-export function keepLeastFinding(instance: Instance, findings: Map<string, Finding>, finding: Finding): void {
+export function keepShallowestFinding(
+  instance: Instance,
+  findings: Map<string, Finding>,
+  finding: Finding,
+): void {
   const known = findings.get(finding.property);
   if (known === undefined || compareFindings(instance, finding, known) < 0)
     findings.set(finding.property, finding);
@@ -66,8 +70,8 @@ export function compareFindings(instance: Instance, a: Finding, b: Finding): num
 }
 
 /** The least finding of each property. */
-export function leastFindings(instance: Instance, findings: readonly Finding[]): Finding[] {
+export function shallowestFindingPerProperty(instance: Instance, findings: readonly Finding[]): Finding[] {
   const least = new Map<string, Finding>();
-  for (const finding of findings) keepLeastFinding(instance, least, finding);
+  for (const finding of findings) keepShallowestFinding(instance, least, finding);
   return [...least.values()];
 }

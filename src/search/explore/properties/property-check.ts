@@ -6,12 +6,12 @@ interface Memoizing {
 }
 
 /** Evaluates a property on states. */
-export interface StateCheck extends Memoizing {
+export interface StatePropertyCheck extends Memoizing {
   state(state: Int32Array, depth: number): void;
 }
 
 /** Evaluates a property on steps. */
-export interface EdgeCheck extends Memoizing {
+export interface StepPropertyCheck extends Memoizing {
   /** Called before the steps of a state are reported. */
   source(state: Int32Array): void;
   edge(action: number, before: Int32Array, after: Int32Array, depth: number): void;

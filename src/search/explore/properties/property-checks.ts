@@ -7,33 +7,33 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
 import {
   type Always,
-  type AtEnd,
-  type EveryStep,
+  abstractViewComparedFlag,
+  type EveryStepProperty,
   isCostlyInvariant,
-  isPassingAnswer,
+  isPassingPropertyResult,
   isWitness,
   type LivenessProperty,
   type Property,
   qualifiedEventName,
   type Sometimes,
-  viewComparedFlag,
+  type TerminalStateProperty,
 } from "../../../modelling/model/property.ts";
-import { StateMemo, StatePairMemo } from "../steps/memo.ts";
-import { type PackedView, packedViewsOf } from "../steps/packed-view.ts";
+import { MemoizedStateFunction, MemoizedStatePairFunction } from "../steps/memo.ts";
+import { type PackedStateView, packedStateViewsOf } from "../steps/packed-view.ts";
 import { type PropertyCall, PropertyCallTracker, type PropertyInvoker } from "../steps/property-calls.ts";
 import type { WorkerActivity } from "../steps/worker-activity.ts";
 import {
   compareFindings,
-  detailCountKey,
   type EventCounter,
   type Finding,
-  type Findings,
-  keepLeastFinding,
-  type OnFinding,
-  terminalCountKey,
-  VIEW_COMPARED_KEY,
+  type FindingCallback,
+  keepShallowestFinding,
+  stepDetailCountKey,
+  terminalStateCountKey,
+  VIEW_COMPARISON_COUNT_KEY,
+  type ViolationsAndWitnesses,
 } from "./finding.ts";
-import type { EdgeCheck, StateCheck } from "./property-check.ts";
+import type { StatePropertyCheck, StepPropertyCheck } from "./property-check.ts";
 import { RefinementCheck } from "./refinement-check.ts";
 
 /** Bits that properties have read. */
@@ -44,7 +44,7 @@ interface Masks {
   /** For partial-order reduction: the bits that properties read, except for stable invariants. */
   readonly visible?: Int32Array;
   /** For dead-value reduction: learns what each call of a property has read, and may count further bits as read. */
-  readonly onRead?: ((view: PackedView) => void) | undefined;
+  readonly onRead?: ((view: PackedStateView) => void) | undefined;
 }
 
 /** How often an event was seen. */
@@ -53,8 +53,8 @@ interface Tally {
 }
 
 export class PropertyChecks {
-  readonly #states: StateCheck[] = [];
-  readonly #edges: EdgeCheck[] = [];
+  readonly #states: StatePropertyCheck[] = [];
+  readonly #edges: StepPropertyCheck[] = [];
   readonly #violations = new Map<string, Finding>();
   readonly #witnesses = new Map<string, Finding>();
   readonly #events = new Map<string, Tally>();
@@ -76,8 +76,8 @@ export class PropertyChecks {
   ) {
     this.#masks = masks;
     this.#propertyCalls = new PropertyCallTracker(activity, isAbandoned);
-    if (instance.account !== undefined) this.#tally(detailCountKey(""));
-    const compared = this.#tally(VIEW_COMPARED_KEY);
+    if (instance.account !== undefined) this.#tally(stepDetailCountKey(""));
+    const compared = this.#tally(VIEW_COMPARISON_COUNT_KEY);
     const hasView = propertiesNamed(instance, names).some(([, { kind }]) => kind === "refines");
     for (const [index, [name, property]] of instance.properties.entries()) {
       if (!names.includes(name)) continue;
@@ -99,11 +99,11 @@ export class PropertyChecks {
   }
 
   /** How many steps showed each event. */
-  get events(): Findings["events"] {
+  get events(): ViolationsAndWitnesses["events"] {
     return Object.fromEntries([...this.#events].map(([event, { times }]) => [event, times]));
   }
 
-  get findings(): Findings {
+  get findings(): ViolationsAndWitnesses {
     return {
       violations: [...this.#violations.values()],
       witnesses: [...this.#witnesses.values()],
@@ -149,7 +149,7 @@ export class PropertyChecks {
 
   /** Counts a detail that a step has reported. */
   told(what: string): void {
-    getOrCreate(this.#told, what, () => this.#tally(detailCountKey(what))).times++;
+    getOrCreate(this.#told, what, () => this.#tally(stepDetailCountKey(what))).times++;
   }
 
   /** Drops all memoized results. Do not call it while a state is being expanded. */
@@ -168,9 +168,9 @@ export class PropertyChecks {
 
   #add(instance: Instance, name: string, property: Property<unknown>, ask: PropertyInvoker): void {
     const violated = (finding: Omit<Finding, "property">): void =>
-      keepLeastFinding(instance, this.#violations, { property: name, ...finding });
+      keepShallowestFinding(instance, this.#violations, { property: name, ...finding });
     const witnessed = (key: string, finding: Omit<Finding, "property">): void =>
-      keepLeastFinding(instance, this.#witnesses, { property: key, ...finding });
+      keepShallowestFinding(instance, this.#witnesses, { property: key, ...finding });
     const { stateMask, edgeMask } = this.#masks;
     const visible = this.#masks.visible ? [this.#masks.visible] : [];
     switch (property.kind) {
@@ -187,7 +187,7 @@ export class PropertyChecks {
       case "atEnd":
         // Every step that changes anything must be reported.
         edgeMask.fill(-1);
-        this.#edges.push(atEnd(instance, property, ask, violated, this.#tally(terminalCountKey(name))));
+        this.#edges.push(atEnd(instance, property, ask, violated, this.#tally(terminalStateCountKey(name))));
         break;
       case "sometimes":
         this.#states.push(
@@ -226,7 +226,7 @@ export class PropertyChecks {
   }
 
   /** Skips the states that come after the known violation of an invariant, since only the least violation is reported. */
-  #whileItMatters(instance: Instance, property: string, check: StateCheck): StateCheck {
+  #whileItMatters(instance: Instance, property: string, check: StatePropertyCheck): StatePropertyCheck {
     return {
       state: (state, depth) => {
         const known = this.#violations.get(property);
@@ -241,9 +241,9 @@ export class PropertyChecks {
 /** Sets `compared` to 1 when a call of a property compares a log or an answer with a view. */
 function notingComparisons(ask: PropertyInvoker, compared: Tally): PropertyInvoker {
   return (answer, before, after) => {
-    viewComparedFlag.hasHappened = false;
+    abstractViewComparedFlag.hasHappened = false;
     const given = ask(answer, before, after);
-    if (viewComparedFlag.hasHappened) compared.times = 1;
+    if (abstractViewComparedFlag.hasHappened) compared.times = 1;
     return given;
   };
 }
@@ -253,12 +253,12 @@ function withReadReports(
   instance: Instance,
   { kind }: Property<unknown>,
   ask: PropertyInvoker,
-  onRead: (view: PackedView) => void,
+  onRead: (view: PackedStateView) => void,
 ): PropertyInvoker {
   const views =
     kind === "step"
-      ? [packedViewsOf(instance).one, packedViewsOf(instance).other]
-      : [packedViewsOf(instance).one];
+      ? [packedStateViewsOf(instance).one, packedStateViewsOf(instance).other]
+      : [packedStateViewsOf(instance).one];
   const reported = <R>(answer: () => R): R => {
     try {
       return answer();
@@ -275,11 +275,11 @@ function always(
   part: number,
   masks: readonly Int32Array[],
   ask: PropertyInvoker,
-  violated: OnFinding,
-): StateCheck {
+  violated: FindingCallback,
+): StatePropertyCheck {
   const test = (draft: unknown, words: Int32Array): boolean =>
-    ask(() => isPassingAnswer(property.test(draft, part)), words);
-  const memo = new StateMemo(instance, test, masks);
+    ask(() => isPassingPropertyResult(property.test(draft, part)), words);
+  const memo = new MemoizedStateFunction(instance, test, masks);
   return {
     state(state, depth) {
       if (!memo.answer(state)) violated({ depth, state: state.slice(), step: undefined });
@@ -290,13 +290,13 @@ function always(
 
 function atEnd(
   instance: Instance,
-  property: AtEnd<unknown>,
+  property: TerminalStateProperty<unknown>,
   ask: PropertyInvoker,
-  violated: OnFinding,
+  violated: FindingCallback,
   asked: Tally,
-): EdgeCheck {
-  const memo = new StateMemo(instance, (draft, words) =>
-    ask(() => isPassingAnswer(property.test(draft)), words),
+): StepPropertyCheck {
+  const memo = new MemoizedStateFunction(instance, (draft, words) =>
+    ask(() => isPassingPropertyResult(property.test(draft)), words),
   );
   let isEnd = true;
   return {
@@ -321,10 +321,10 @@ function sometimes(
   property: Sometimes<unknown>,
   masks: readonly Int32Array[],
   ask: PropertyInvoker,
-  witnessed: OnFinding,
-): StateCheck {
+  witnessed: FindingCallback,
+): StatePropertyCheck {
   const test = (draft: unknown, words: Int32Array): boolean => ask(() => isWitness(property, draft), words);
-  const memo = new StateMemo(instance, test, masks);
+  const memo = new MemoizedStateFunction(instance, test, masks);
   let firstDepth = Infinity;
   return {
     state(state, depth) {
@@ -345,24 +345,24 @@ function livenessPredicateCheck(
   property: LivenessProperty<unknown>,
   masks: readonly Int32Array[],
   ask: PropertyInvoker,
-): StateCheck {
+): StatePropertyCheck {
   const test = (draft: unknown, words: Int32Array): void =>
     ask(() => {
-      isPassingAnswer(property.test(draft));
-      if (property.kind === "leadsTo") isPassingAnswer(property.from(draft));
+      isPassingPropertyResult(property.test(draft));
+      if (property.kind === "leadsTo") isPassingPropertyResult(property.from(draft));
     }, words);
-  const memo = new StateMemo(instance, test, masks);
+  const memo = new MemoizedStateFunction(instance, test, masks);
   return { state: (state) => memo.answer(state), forget: () => memo.forget() };
 }
 
 function step(
   instance: Instance,
-  property: EveryStep<unknown>,
+  property: EveryStepProperty<unknown>,
   ask: PropertyInvoker,
-  violated: OnFinding,
-): EdgeCheck {
-  const memo = new StatePairMemo(instance, (before, after, beforeWords, afterWords) =>
-    ask(() => isPassingAnswer(property.test(before, after)), beforeWords, afterWords),
+  violated: FindingCallback,
+): StepPropertyCheck {
+  const memo = new MemoizedStatePairFunction(instance, (before, after, beforeWords, afterWords) =>
+    ask(() => isPassingPropertyResult(property.test(before, after)), beforeWords, afterWords),
   );
   return {
     source() {},

@@ -12,11 +12,11 @@ import {
   STUTTER_EXPLANATION,
 } from "../../../modelling/model/property.ts";
 import { checkAbstractStep, checkInitialAbstractView } from "../../../modelling/model/violation.ts";
-import { MAX_MEMO_KEY_BYTES, StateMemo } from "../steps/memo.ts";
+import { MAX_MEMO_KEY_BYTES, MemoizedStateFunction } from "../steps/memo.ts";
 import type { PropertyInvoker } from "../steps/property-calls.ts";
-import type { EventCounter, Finding, OnFinding } from "./finding.ts";
+import type { EventCounter, Finding, FindingCallback } from "./finding.ts";
 import { PairTable } from "./pair-table.ts";
-import type { EdgeCheck } from "./property-check.ts";
+import type { StepPropertyCheck } from "./property-check.ts";
 
 /** The verdict on a pair of views is one of these, or the index of the events with which the specification explains it. */
 const STUTTERS = 0;
@@ -27,16 +27,16 @@ const BYTES_BESIDE_TEXT = 32;
 
 interface Callbacks {
   readonly ask: PropertyInvoker;
-  readonly violated: OnFinding;
+  readonly violated: FindingCallback;
   readonly counterOf: (event: string) => EventCounter;
 }
 
-export class RefinementCheck implements EdgeCheck {
+export class RefinementCheck implements StepPropertyCheck {
   /** The number of the view of a state. */
-  readonly #viewNumbers: StateMemo<number>;
+  readonly #viewNumbers: MemoizedStateFunction<number>;
   readonly #specification: Specification<unknown>;
   readonly #ask: PropertyInvoker;
-  readonly #violated: OnFinding;
+  readonly #violated: FindingCallback;
   readonly #counterOf: Callbacks["counterOf"];
   /** For each action, the event that the specification declares as its outcome, if any. */
   readonly #outcomes: readonly (string | undefined)[];
@@ -57,7 +57,7 @@ export class RefinementCheck implements EdgeCheck {
     { ask, violated, counterOf }: Callbacks,
   ) {
     const { specification } = property;
-    this.#viewNumbers = new StateMemo(
+    this.#viewNumbers = new MemoizedStateFunction(
       instance,
       (draft, words) => ask(() => this.#numberOf(abstractViewAsJson(property, draft)), words),
       masks,

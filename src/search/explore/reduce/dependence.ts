@@ -1,23 +1,23 @@
 /** Computes the dependence relation between moves from the overlap of their footprints. */
 
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
-import type { Footprints, MoveFootprintRecorder } from "../steps/move-recorder.ts";
+import type { MoveFootprintRecorder, MoveReadWriteMasks } from "../steps/move-recorder.ts";
 
 /** A set of moves, one bit each. */
 export type MoveSet = Int32Array;
 
-export function hasMove(set: MoveSet, move: number): boolean {
+export function isInMoveSet(set: MoveSet, move: number): boolean {
   return ((set[move >> 5]! >>> (move & 31)) & 1) === 1;
 }
 
-export function addMove(set: MoveSet, move: number): void {
+export function addToMoveSet(set: MoveSet, move: number): void {
   set[move >> 5]! |= 1 << move;
 }
 
 /** For each move, finds the other moves that can affect it. */
 export class MoveDependenceRelation {
   readonly #moves: MoveFootprintRecorder;
-  readonly #footprints: Footprints;
+  readonly #footprints: MoveReadWriteMasks;
   readonly #words: number;
   /** For each bit, the moves that need it or draw from it, read it, write it, and add it. */
   readonly #looking: readonly MoveSet[];
@@ -25,7 +25,7 @@ export class MoveDependenceRelation {
   readonly #writing: readonly MoveSet[];
   readonly #adding: readonly MoveSet[];
 
-  constructor(moves: MoveFootprintRecorder, footprints: Footprints, words: number) {
+  constructor(moves: MoveFootprintRecorder, footprints: MoveReadWriteMasks, words: number) {
     this.#footprints = footprints;
     this.#moves = moves;
     this.#words = words;
@@ -99,13 +99,14 @@ export class MoveDependenceRelation {
   #byBit(bitsOf: (move: number) => Int32Array): MoveSet[] {
     const moves = Array.from({ length: 32 * this.#words }, () => this.#none());
     for (const move of this.#moves.moves.keys())
-      for (const bit of setBitPositions(bitsOf(move))) addMove(moves[bit]!, move);
+      for (const bit of positionsOfSetBits(bitsOf(move))) addToMoveSet(moves[bit]!, move);
     return moves;
   }
 
   /** Adds `moves[bit]` to `set` for each bit of `bits`. */
   #unite(set: MoveSet, moves: readonly MoveSet[], bits: Int32Array): void {
-    for (const bit of setBitPositions(bits)) for (let i = 0; i < set.length; i++) set[i]! |= moves[bit]![i]!;
+    for (const bit of positionsOfSetBits(bits))
+      for (let i = 0; i < set.length; i++) set[i]! |= moves[bit]![i]!;
   }
 }
 
@@ -115,7 +116,7 @@ function without(set: MoveSet, move: number): MoveSet {
 }
 
 /** The positions of the bits that are set, ascending. */
-export function* setBitPositions(words: Int32Array): Generator<number> {
+export function* positionsOfSetBits(words: Int32Array): Generator<number> {
   for (const [word, bits] of words.entries()) {
     for (let left = bits; left !== 0; left &= left - 1) yield 32 * word + 31 - Math.clz32(left & -left);
   }

@@ -1,6 +1,6 @@
 /** Sorts the interchangeable ids of a state by their keys, with generated code that reads keys and exchanges neighbours. */
 
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { type BitMove, type IdSwapPlan, planIdSwap } from "../../../modelling/schema/exchange.ts";
 import {
   type IdRelation,
@@ -29,7 +29,7 @@ export class IdSorter {
     number: number,
   ) {
     const { pieces, relations, areExact } = idSortKeysOf(ids, words.length);
-    const unit = new CodeUnit(words);
+    const unit = new GeneratedCodeUnit(words);
     const layout = layOut(pieces[first]!);
     const width = Math.max(1, ...layout.map(({ word }) => word + 1)) + (relations.length > 0 ? 1 : 0);
     const keys = new Int32Array(new ArrayBuffer(4 * size * width));
@@ -111,7 +111,7 @@ function layOut(pieces: readonly (IdSortKeyBits | IdSortKeyDigest)[]): { word: n
 }
 
 function keySource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   key: readonly (IdSortKeyBits | IdSortKeyDigest)[],
   layout: readonly { word: number; shift: number }[],
   target: (word: number) => string,
@@ -130,7 +130,7 @@ function keySource(
  * its key. This is one round of colour refinement, and leaves few ties.
  */
 function relationsSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   relations: readonly IdRelation[],
   keys: string,
   width: number,
@@ -155,14 +155,14 @@ function relationsSource(
   return [...colours, ...pairs, ...results].join("\n");
 }
 
-function digestSource(unit: CodeUnit, digest: IdSortKeyDigest): string {
+function digestSource(unit: GeneratedCodeUnit, digest: IdSortKeyDigest): string {
   const name = unit.define(digest, "digest", (name) => {
     return `function ${name}() { let sum = 0; ${digest.source(unit)} return sum >>> 1; }`;
   });
   return `${name}()`;
 }
 
-function pieceSource(unit: CodeUnit, { at, bits, table }: IdSortKeyBits): string {
+function pieceSource(unit: GeneratedCodeUnit, { at, bits, table }: IdSortKeyBits): string {
   const code = codeSource(`w[${at.word}]`, at.shift, bits);
   return table === undefined ? code : `${unit.bind(table, "orbit")}[${code}]`;
 }
@@ -171,7 +171,7 @@ function codeSource(word: string, shift: number, bits: number): string {
   return bits === 32 ? word : `((${word} >>> ${shift}) & ${2 ** bits - 1})`;
 }
 
-function exchangeSource(unit: CodeUnit, { moves, rewrites }: IdSwapPlan, words: number): string {
+function exchangeSource(unit: GeneratedCodeUnit, { moves, rewrites }: IdSwapPlan, words: number): string {
   const kept = new Int32Array(words).fill(-1);
   const masks = new Map<string, { move: BitMove; mask: number }>();
   const terms: string[][] = Array.from({ length: words }, () => []);

@@ -15,7 +15,7 @@ import { type Instance, packState, propertiesNamed } from "../../../modelling/mo
 import { initialStates } from "../../../modelling/model/plain.ts";
 import { isLivenessProperty } from "../../../modelling/model/property.ts";
 import { BrokenRename } from "../../../modelling/schema/types/interned.ts";
-import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../steps/enabled-steps.ts";
 import { sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
 import {
   affordableSymmetryGroups,
@@ -81,7 +81,7 @@ export function requirePermutableIds(
 }
 
 /** Whether all ids of a group pass the test. */
-export function isInterchangeable(
+export function isIdGroupInterchangeable(
   instance: Instance,
   properties: readonly string[],
   group: IdGroup,
@@ -123,7 +123,7 @@ function findInterchangeable(
     reasons[exchange] = appendAdvice(test.firstStates(exchange, first), MORE_FIRST_STATES);
     reasons[exchange] ??= appendAdvice(test.firstViews(exchange, first), OTHER_PROPERTIES);
   }
-  const steps = new EnabledSteps(instance);
+  const steps = new EnabledStepEnumerator(instance);
   const starts = first
     .slice(0, SAMPLES_FOR_PROPERTIES)
     .filter((state) => successorsUnlessThrown(steps, state));

@@ -8,15 +8,15 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { differInBits, sparseWordMasks, statePartBitMask } from "../../../modelling/schema/drafts/bits.ts";
 import {
   type IdPermutationEffect,
-  idSiteOfIndex,
-  idSitesOfSort,
+  idFieldPathOfIndex,
+  idFieldPathsOfSort,
 } from "../../../modelling/schema/moved-ids.ts";
 import { symmetrySortsIn } from "../../../modelling/schema/renaming.ts";
-import { EnabledSteps, type Successor } from "../steps/enabled-steps.ts";
+import { EnabledStepEnumerator, type Successor } from "../steps/enabled-steps.ts";
 import { packedInitialStatesOrNone, sampleStates, successorsUnlessThrown } from "../steps/sample.ts";
 import {
   findSymmetry,
-  isInterchangeable,
+  isIdGroupInterchangeable,
   NoSymmetry,
   requirePermutableIds,
   runRequiringSymmetry,
@@ -25,7 +25,7 @@ import {
   affordableSymmetryGroups,
   Canonicalizer,
   type IdGroup,
-  movedIdsOf,
+  idPermutationEffectOf,
   truncateUnsortableIdGroup,
 } from "./symmetry.ts";
 
@@ -71,9 +71,9 @@ export function findRoles(
 }
 
 function roleOf(instance: Instance, properties: readonly string[], group: IdGroup): IdGroup | undefined {
-  const ids = movedIdsOf(instance, group);
-  const all = idSitesOfSort(ids.leaves, ids.sort);
-  const steps = new EnabledSteps(instance);
+  const ids = idPermutationEffectOf(instance, group);
+  const all = idFieldPathsOfSort(ids.leaves, ids.sort);
+  const steps = new EnabledStepEnumerator(instance);
   const samples = sampleStates(steps, packedInitialStatesOrNone(instance), SAMPLES).map((state) => ({
     state,
     steps: steps.of(state),
@@ -89,7 +89,7 @@ function roleOf(instance: Instance, properties: readonly string[], group: IdGrou
   for (const sites of subsets.sort((a, b) => b.length - a.length)) {
     if (!trial.passes(sites)) continue;
     const role = truncateUnsortableIdGroup(instance, { ...group, sites });
-    if (isInterchangeable(instance, properties, role)) return role;
+    if (isIdGroupInterchangeable(instance, properties, role)) return role;
     if (++tested === MAX_TESTED) break;
   }
   return undefined;
@@ -105,7 +105,7 @@ interface Sample {
 function bundlesOf(ids: IdPermutationEffect, samples: readonly Sample[]): string[][] {
   const inRows = ids.leaves.flatMap((leaf) =>
     ids.indicesOf(leaf).map((i) => ({
-      site: idSiteOfIndex(leaf, i),
+      site: idFieldPathOfIndex(leaf, i),
       id: leaf.indices[i]!.code,
       bits: sparseWordMasks(statePartBitMask(leaf, samples[0]?.state.length ?? 0)),
     })),
@@ -121,7 +121,7 @@ function bundlesOf(ids: IdPermutationEffect, samples: readonly Sample[]): string
             one.id === other.id;
         }
     }
-  let bundles = idSitesOfSort(ids.leaves, ids.sort).map((site) => [site]);
+  let bundles = idFieldPathsOfSort(ids.leaves, ids.sort).map((site) => [site]);
   for (const { sites } of [...isTogether.values()].filter(({ is }) => is)) {
     const isJoined = (bundle: readonly string[]): boolean => bundle.some((site) => sites.includes(site));
     bundles = [bundles.filter(isJoined).flat(), ...bundles.filter((bundle) => !isJoined(bundle))];
@@ -132,14 +132,14 @@ function bundlesOf(ids: IdPermutationEffect, samples: readonly Sample[]): string
 /** A quick test of many subsets of sites. Exchanges at different sites commute, so each site is compiled once. */
 class Trial {
   readonly #words: Int32Array;
-  readonly #steps: EnabledSteps;
+  readonly #steps: EnabledStepEnumerator;
   readonly #exchanges: ReadonlyMap<string, readonly (() => void)[]>;
   /** The sample that refuted the last subset comes first, since it is likely to refute the next. */
   readonly #samples: (Sample & { readonly exchange: number })[];
 
   constructor(instance: Instance, group: IdGroup, sites: readonly string[], samples: readonly Sample[]) {
     const words = new Int32Array(instance.words);
-    const steps = new EnabledSteps(instance);
+    const steps = new EnabledStepEnumerator(instance);
     this.#words = words;
     this.#steps = steps;
     this.#exchanges = new Map(

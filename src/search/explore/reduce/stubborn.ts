@@ -14,19 +14,19 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition, PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
-import { fieldAddress, RecordPlace } from "../../../modelling/schema/types/record.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
+import { fieldAddress, MutableRecordType } from "../../../modelling/schema/types/record.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import { NodeType, RangeType } from "../../../modelling/schema/types/values.ts";
-import { type Footprints, MoveFootprintRecorder } from "../steps/move-recorder.ts";
+import { MoveFootprintRecorder, type MoveReadWriteMasks } from "../steps/move-recorder.ts";
 import { type BitRange, PartialEvaluator } from "../steps/partial-evaluator.ts";
-import { addMove, hasMove, MoveDependenceRelation, type MoveSet } from "./dependence.ts";
+import { addToMoveSet, isInMoveSet, MoveDependenceRelation, type MoveSet } from "./dependence.ts";
 import { symmetricFootprints } from "./symmetric-footprints.ts";
 import { Canonicalizer, type IdGroup } from "./symmetry.ts";
 
 /** The input for computing stubborn sets: what was observed of a model's moves, and which bits must be preserved. */
 export interface IndependenceObservations {
-  readonly footprints: Footprints;
+  readonly footprints: MoveReadWriteMasks;
   /** Interchangeable ids: an observation of one holds for all of its group. */
   readonly groups: readonly IdGroup[];
   /** For each integer field, whether a step ever lowered it. */
@@ -127,7 +127,7 @@ export class StubbornSteps {
       const from = Array.from({ length: field.type.size }, fresh);
       for (const move of moves.keys()) {
         const least = this.#blockedFrom(evaluator, move, field);
-        for (let code = least; code < from.length; code++) addMove(from[code]!, move);
+        for (let code = least; code < from.length; code++) addToMoveSet(from[code]!, move);
       }
       return { field, from };
     });
@@ -202,8 +202,9 @@ export class StubbornSteps {
     this.#ineligible.fill(0);
     for (let step = 0; step < moves.count; step++) {
       this.#watch(step);
-      addMove(this.#enabled, moves.found[step]!);
-      if (this.#isVisible(step) || !this.#progresses(step)) addMove(this.#ineligible, moves.found[step]!);
+      addToMoveSet(this.#enabled, moves.found[step]!);
+      if (this.#isVisible(step) || !this.#progresses(step))
+        addToMoveSet(this.#ineligible, moves.found[step]!);
     }
     this.#findBlocked();
     this.#choose();
@@ -232,7 +233,7 @@ export class StubbornSteps {
     const { moves, chosen } = this;
     chosen.length = 0;
     for (let step = 0; step < moves.count; step++)
-      if (hasMove(this.#set, moves.found[step]!)) chosen.push(step);
+      if (isInMoveSet(this.#set, moves.found[step]!)) chosen.push(step);
   }
 
   /** Makes the current set the stubborn closure of `seed`.  @returns `false` if it would contain an ineligible move */
@@ -243,16 +244,16 @@ export class StubbornSteps {
     const enabled = this.#enabled;
     set.fill(0);
     done.fill(0);
-    if (hasMove(this.#ineligible, seed)) return false;
-    addMove(set, seed);
+    if (isInMoveSet(this.#ineligible, seed)) return false;
+    addToMoveSet(set, seed);
     for (let isOpen = true; isOpen; ) {
       isOpen = false;
       for (let i = 0; i < set.length; i++) {
         for (let open = set[i]! & ~done[i]!; open !== 0; open = set[i]! & ~done[i]!) {
           isOpen = true;
           const move = (i << 5) + 31 - Math.clz32(open & -open);
-          addMove(done, move);
-          const isEnabled = hasMove(enabled, move);
+          addToMoveSet(done, move);
+          const isEnabled = isInMoveSet(enabled, move);
           const { needs, isSeveral } = moves[move]!;
           if (isEnabled && !this.#include(this.#conflicts[move]!)) return false;
           if (isEnabled && !isSeveral) continue;
@@ -343,7 +344,7 @@ export class StubbornSteps {
 
   #growingSets(dependence: MoveDependenceRelation): Int32Array {
     const growing = new Int32Array(this.#words);
-    const places = this.#places.filter(({ type }) => type instanceof SetPlace && !type.isBag);
+    const places = this.#places.filter(({ type }) => type instanceof MutableSetType && !type.isBag);
     for (const type of new Set(places.map(({ type }) => type))) {
       const mask = new Int32Array(this.#words);
       for (const place of places) if (place.type === type) type.mark(mask, place.address);
@@ -360,11 +361,11 @@ interface PlaceAt {
 
 /** The leaf fields of a type, found by descending through records and arrays of places. */
 function placesIn(type: AnySchemaType, address: PackedAddress): PlaceAt[] {
-  if (type instanceof RecordPlace)
+  if (type instanceof MutableRecordType)
     return type.fields.flatMap(([name, field]) =>
       placesIn(field as AnySchemaType, fieldAddress(address, name)),
     );
-  if (type instanceof NestedArrayPlace)
+  if (type instanceof MutableNestedArrayType)
     return (address as readonly PackedAddress[]).flatMap((row) => placesIn(type.row, row));
   return [{ type, address }];
 }

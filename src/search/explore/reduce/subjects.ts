@@ -4,7 +4,7 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { addressOfPart, type Instance } from "../../../modelling/model/instance.ts";
 import {
   abstractViewAsJson,
-  isPassingAnswer,
+  isPassingPropertyResult,
   isWitness,
   type Property,
   type Refines,
@@ -12,9 +12,9 @@ import {
 import { thrownText } from "../../../modelling/model/thrown.ts";
 import { checkAbstractStep, checkInitialAbstractView } from "../../../modelling/model/violation.ts";
 import { DictionaryFull } from "../../../modelling/schema/types/interned.ts";
-import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { StateMemo } from "../steps/memo.ts";
-import { PackedView, packedViewsOf } from "../steps/packed-view.ts";
+import { EnabledStepEnumerator } from "../steps/enabled-steps.ts";
+import { MemoizedStateFunction } from "../steps/memo.ts";
+import { PackedStateView, packedStateViewsOf } from "../steps/packed-view.ts";
 import { allocateOffHeapWords } from "../steps/words.ts";
 import type { PermutedStates } from "./permuted-states.ts";
 
@@ -40,7 +40,7 @@ export interface PermutedDeadValueProof {
   readonly guards: Int32Array;
   ofAction(action: number, state: Int32Array): void;
   /** Checks what a property has read. */
-  ofProperty(view: PackedView): void;
+  ofProperty(view: PackedStateView): void;
 }
 
 /** The work of exchanging the ids in a state. */
@@ -60,14 +60,14 @@ export function actionSymmetrySubjects(
   const read = allocateOffHeapWords(instance.words);
   const wrote = allocateOffHeapWords(instance.words);
   const added = allocateOffHeapWords(instance.words);
-  const steps = new EnabledSteps(instance, { read, written: { wrote, added } });
+  const steps = new EnabledStepEnumerator(instance, { read, written: { wrote, added } });
   const noted = { steps, read, wrote, added, proof };
   return instance.transitions.map((_, action) => new ActionSubject(instance, action, noted));
 }
 
 /** Lists steps, and notes their accesses in masks. */
 interface NotedSteps {
-  readonly steps: EnabledSteps;
+  readonly steps: EnabledStepEnumerator;
   readonly read: Int32Array;
   readonly wrote: Int32Array;
   readonly added: Int32Array;
@@ -200,7 +200,7 @@ export class PropertySymmetrySubject implements SymmetryTestSubject {
       [this.#answer, this.#isMemoized] = [this.#ofParts(property), true];
     else if (property.kind === "step")
       this.#answer = this.#asking(([before, after]) =>
-        isPassingAnswer(property.test(before!.draft, after!.draft)),
+        isPassingPropertyResult(property.test(before!.draft, after!.draft)),
       );
     else this.#answer = this.#asking(([view]) => holdsIn(property, view!.draft));
   }
@@ -226,10 +226,10 @@ export class PropertySymmetrySubject implements SymmetryTestSubject {
   }
 
   /** Exchanges often leave the bits as they are that the last call has read, and then its outcome stands. */
-  #asking(test: (views: readonly PackedView[]) => boolean): () => Outcome {
+  #asking(test: (views: readonly PackedStateView[]) => boolean): () => Outcome {
     const states = this.kind === "step" ? [this.#before, this.#after] : [this.#before];
-    const views = states.map(() => new PackedView(this.#instance));
-    const agrees = ({ words, touched }: PackedView, i: number): boolean =>
+    const views = states.map(() => new PackedStateView(this.#instance));
+    const agrees = ({ words, touched }: PackedStateView, i: number): boolean =>
       touched.every((bits, at) => ((words[at]! ^ states[i]![at]!) & bits) === 0);
     let last: Outcome | undefined;
     return () => {
@@ -245,17 +245,17 @@ export class PropertySymmetrySubject implements SymmetryTestSubject {
 
   /** Each part reads few bits, and so has far fewer cases than the whole. */
   #ofParts(property: Extract<Property<unknown>, { kind: "always" }>): () => Outcome {
-    const shown = packedViewsOf(this.#instance).one;
+    const shown = packedStateViewsOf(this.#instance).one;
     const memos = Array.from({ length: property.parts }, (_, part) => {
       const ask = (draft: unknown): Outcome => {
         const outcome = this.#ask(
-          () => isPassingAnswer(property.test(draft, part)),
+          () => isPassingPropertyResult(property.test(draft, part)),
           PROPERTY_WORK / property.parts,
         );
         this.#proof?.ofProperty(shown);
         return outcome;
       };
-      return new StateMemo(this.#instance, ask, [this.reads], MEMO_BYTES / property.parts);
+      return new MemoizedStateFunction(this.#instance, ask, [this.reads], MEMO_BYTES / property.parts);
     });
     return () => {
       // The search asks every part, so one that throws counts even after one that fails.
@@ -268,7 +268,7 @@ export class PropertySymmetrySubject implements SymmetryTestSubject {
   #ofViews(property: Refines<unknown, unknown>): () => Outcome {
     const verdicts = new Map<Outcome, Map<Outcome, Outcome>>();
     const views = new Map<Outcome, { readonly text: Outcome; readonly view: unknown }>();
-    const shown = packedViewsOf(this.#instance).one;
+    const shown = packedStateViewsOf(this.#instance).one;
     const viewOf = (draft: unknown) => {
       let view: unknown;
       const text = this.#ask(() => {
@@ -279,7 +279,7 @@ export class PropertySymmetrySubject implements SymmetryTestSubject {
       if (views.size > MAX_VIEWS) for (const known of [views, verdicts]) known.clear();
       return getOrCreate(views, text, () => ({ text, view }));
     };
-    const memo = new StateMemo(this.#instance, viewOf, [this.reads], MEMO_BYTES);
+    const memo = new MemoizedStateFunction(this.#instance, viewOf, [this.reads], MEMO_BYTES);
     return () => {
       const [was, is] = [memo.answer(this.#before), memo.answer(this.#after)];
       if (was.text === THROWS || is.text === THROWS) return THROWS;
@@ -300,7 +300,7 @@ const [MEMO_BYTES, MAX_VIEWS] = [2 ** 22, 2 ** 14];
 function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: unknown): boolean {
   switch (property.kind) {
     case "always":
-      return isPassingAnswer(property.test(draft, 0));
+      return isPassingPropertyResult(property.test(draft, 0));
     case "sometimes":
       return isWitness(property, draft);
     case "refines":
@@ -308,6 +308,6 @@ function holdsIn(property: Exclude<Property<unknown>, { kind: "step" }>, draft: 
         checkInitialAbstractView(property.specification, abstractViewAsJson(property, draft)) === undefined
       );
     default:
-      return isPassingAnswer(property.test(draft));
+      return isPassingPropertyResult(property.test(draft));
   }
 }

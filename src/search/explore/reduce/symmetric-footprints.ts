@@ -14,13 +14,17 @@ import {
 } from "../../../modelling/schema/moved-ids.ts";
 import { internedTypesIn } from "../../../modelling/schema/parts.ts";
 import { containsSymmetrySort, renameIds, transposition } from "../../../modelling/schema/renaming.ts";
-import { SetPlace } from "../../../modelling/schema/types/set.ts";
-import { EnabledSteps } from "../steps/enabled-steps.ts";
-import { type Footprints, type MoveDescription, MoveFootprintRecorder } from "../steps/move-recorder.ts";
+import { MutableSetType } from "../../../modelling/schema/types/set.ts";
+import { EnabledStepEnumerator } from "../steps/enabled-steps.ts";
+import {
+  type MoveDescription,
+  MoveFootprintRecorder,
+  type MoveReadWriteMasks,
+} from "../steps/move-recorder.ts";
 import { packedInitialStatesOrNone, sampleStates } from "../steps/sample.ts";
-import { setBitPositions } from "./dependence.ts";
+import { positionsOfSetBits } from "./dependence.ts";
 import { PermutedStates } from "./permuted-states.ts";
-import { type IdGroup, movedIdsOf } from "./symmetry.ts";
+import { type IdGroup, idPermutationEffectOf } from "./symmetry.ts";
 
 /** For each bit or move, those that an exchange may turn it into. */
 type Targets = readonly (readonly number[])[];
@@ -39,15 +43,15 @@ const known = new WeakMap<Instance, Map<string, readonly Exchange[]>>();
 export function symmetricFootprints(
   instance: Instance,
   groups: readonly IdGroup[],
-  observed: Footprints,
-): Footprints {
+  observed: MoveReadWriteMasks,
+): MoveReadWriteMasks {
   if (groups.length === 0) return observed;
   const ofInstance = getOrCreate(known, instance, () => new Map<string, readonly Exchange[]>());
   const exchanges = getOrCreate(ofInstance, JSON.stringify(groups), () => exchangesOf(instance, groups));
   const size = 32 * instance.words;
   const closed = (prints: Int32Array): Int32Array => {
     const all = prints.slice();
-    const open = [...setBitPositions(all)];
+    const open = [...positionsOfSetBits(all)];
     for (let at = open.pop(); at !== undefined; at = open.pop())
       for (const { bits, moves } of exchanges)
         for (const move of moves[Math.floor(at / size)]!)
@@ -64,9 +68,13 @@ export function symmetricFootprints(
 function exchangesOf(instance: Instance, groups: readonly IdGroup[]): Exchange[] {
   const moves = new MoveFootprintRecorder(instance);
   const images = new PermutedStates(instance, groups);
-  const states = sampleStates(new EnabledSteps(instance), packedInitialStatesOrNone(instance), SAMPLES);
+  const states = sampleStates(
+    new EnabledStepEnumerator(instance),
+    packedInitialStatesOrNone(instance),
+    SAMPLES,
+  );
   const renamings = groups.flatMap((group) => {
-    const ids = movedIdsOf(instance, group);
+    const ids = idPermutationEffectOf(instance, group);
     const imageAt = (i: number): Permutation => transposition(ids.sort, group.first + i, group.first + i + 1);
     return Array.from({ length: group.size - 1 }, (_, i) => ({ ids, image: imageAt(i), group }));
   });
@@ -142,11 +150,11 @@ function candidatesFor(
 
 function bitTargets({ words }: Instance, ids: IdPermutationEffect, image: Permutation): Targets {
   const targets = Array.from({ length: 32 * words }, (_, bit) => [bit]);
-  const bitsAt = (leaf: SchemaLeaf): number[] => [...setBitPositions(statePartBitMask(leaf, words))];
+  const bitsAt = (leaf: SchemaLeaf): number[] => [...positionsOfSetBits(statePartBitMask(leaf, words))];
   for (const leaf of ids.leaves) {
     const [from, to] = [bitsAt(leaf), bitsAt(ids.targetOf(leaf, image))];
     // Only a set with a bit for each element is accessed in parts that ids tell apart.
-    const values = leaf.type instanceof SetPlace && !leaf.type.sparse ? ids.valuesOf(leaf) : undefined;
+    const values = leaf.type instanceof MutableSetType && !leaf.type.sparse ? ids.valuesOf(leaf) : undefined;
     const isInterned = values !== undefined && internedTypesIn(values.type).length > 0;
     for (const [code, bit] of from.entries())
       targets[bit] = isInterned ? to : [to[values ? permutedValueCode(values, code, image) : code]!];

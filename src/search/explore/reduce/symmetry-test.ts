@@ -2,8 +2,8 @@
 
 import { firstDefined } from "../../../base/first-defined.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
-import { EnabledSteps } from "../steps/enabled-steps.ts";
+import { runDiscardingModelReports } from "../../../modelling/schema/drafts/alarm.ts";
+import { EnabledStepEnumerator } from "../steps/enabled-steps.ts";
 import type { SwapSequence } from "./permutations.ts";
 import { PermutedStates } from "./permuted-states.ts";
 import { actionSymmetrySubjects, PropertySymmetrySubject, type SymmetryTestSubject } from "./subjects.ts";
@@ -11,7 +11,7 @@ import type { IdGroup } from "./symmetry.ts";
 
 export class SymmetryTest {
   readonly #images: PermutedStates;
-  readonly #steps: EnabledSteps;
+  readonly #steps: EnabledStepEnumerator;
   readonly #actions: readonly SymmetryTestSubject[];
   readonly #properties: readonly SymmetryTestSubject[];
   readonly #firstViews: readonly SymmetryTestSubject[];
@@ -19,7 +19,7 @@ export class SymmetryTest {
   constructor(instance: Instance, groups: readonly IdGroup[], properties: readonly string[]) {
     const named = propertiesNamed(instance, properties);
     this.#images = new PermutedStates(instance, groups);
-    this.#steps = new EnabledSteps(instance);
+    this.#steps = new EnabledStepEnumerator(instance);
     this.#actions = actionSymmetrySubjects(instance);
     this.#properties = named.map((one) => new PropertySymmetrySubject(instance, one));
     this.#firstViews = named.flatMap((one) =>
@@ -81,6 +81,6 @@ export class SymmetryTest {
   ) {
     if (subjects.length === 0) return undefined;
     const images = this.#images.make(tour, before, after);
-    return runWithSignalsMuted(() => firstDefined(subjects, (subject) => subject.difference(images)));
+    return runDiscardingModelReports(() => firstDefined(subjects, (subject) => subject.difference(images)));
   }
 }

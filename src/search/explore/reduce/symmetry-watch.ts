@@ -7,10 +7,10 @@
  * everything where a branch runs that has seldom run. Work is counted and not timed, so a verdict does not depend on the machine.
  */
 
-import { countNextBranchRuns, sensorReadings } from "../../../modelling/model/audit/sensors.ts";
+import { auditSensorReadings, countNextBranchRuns } from "../../../modelling/model/audit/sensors.ts";
 import { isAdoProgram } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, propertiesNamed } from "../../../modelling/model/instance.ts";
-import { runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../modelling/schema/drafts/alarm.ts";
 import { Asymmetry } from "../steps/model-error.ts";
 import { makeFixedSeedRandom } from "../steps/sample.ts";
 import { SymmetryTestCache } from "./cases.ts";
@@ -105,18 +105,18 @@ interface Account {
 
 /** Tells what the sensors have seen since it was last asked. */
 class Branches {
-  #reached = sensorReadings.branches;
-  #runs = sensorReadings.branchRuns;
+  #reached = auditSensorReadings.branches;
+  #runs = auditSensorReadings.branchRuns;
 
   take(): "first" | "rare" | undefined {
-    if (sensorReadings.branchRuns === this.#runs) return undefined;
-    const isFirst = sensorReadings.branches !== this.#reached;
-    [this.#reached, this.#runs] = [sensorReadings.branches, sensorReadings.branchRuns];
+    if (auditSensorReadings.branchRuns === this.#runs) return undefined;
+    const isFirst = auditSensorReadings.branches !== this.#reached;
+    [this.#reached, this.#runs] = [auditSensorReadings.branches, auditSensorReadings.branchRuns];
     return isFirst ? "first" : "rare";
   }
 }
 
-export class SymmetryWatch {
+export class SymmetryAssumptionMonitor {
   readonly #kernel: Watched;
   readonly #groups: readonly IdGroup[];
   readonly #images: PermutedStates;
@@ -270,7 +270,7 @@ export class SymmetryWatch {
   /** @param tested how many of the images then count as tested */
   #test(account: Account, images: PermutedStates, tested: number): void {
     const { subject, purses } = account;
-    const difference = runWithSignalsMuted(() => subject.difference(images));
+    const difference = runDiscardingModelReports(() => subject.difference(images));
     if (difference !== undefined) throw new Asymmetry(difference);
     account.images += images.count;
     account.price = subject.work / account.images;

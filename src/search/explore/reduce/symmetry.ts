@@ -24,7 +24,7 @@ export interface IdGroup {
   readonly sort: string;
   readonly first: number;
   readonly size: number;
-  /** The sites at which they are interchangeable, if that is not everywhere; see `idSitesOfSort`. */
+  /** The sites at which they are interchangeable, if that is not everywhere; see `idFieldPathsOfSort`. */
   readonly sites?: readonly string[];
 }
 
@@ -53,7 +53,7 @@ export const instanceStateLeaves = (instance: Instance): readonly SchemaLeaf[] =
 const knownIds = new WeakMap<Instance, Map<string, IdPermutationEffect>>();
 
 /** How permutations of a group's ids change a state. It is always the same object, so that its tables are computed once. */
-export function movedIdsOf(instance: Instance, { sort, sites }: IdGroup): IdPermutationEffect {
+export function idPermutationEffectOf(instance: Instance, { sort, sites }: IdGroup): IdPermutationEffect {
   const known = getOrCreate(knownIds, instance, () => new Map<string, IdPermutationEffect>());
   return getOrCreate(
     known,
@@ -64,7 +64,7 @@ export function movedIdsOf(instance: Instance, { sort, sites }: IdGroup): IdPerm
 
 /** Truncates a group whose ids cannot be sorted, so that trying all its permutations stays affordable. */
 export function truncateUnsortableIdGroup(instance: Instance, group: IdGroup): IdGroup {
-  const { areSigns } = idSortKeysOf(movedIdsOf(instance, group), instance.words);
+  const { areSigns } = idSortKeysOf(idPermutationEffectOf(instance, group), instance.words);
   return !areSigns ? group : { ...group, size: Math.min(group.size, MAX_UNSORTED) };
 }
 
@@ -103,7 +103,7 @@ export class Canonicalizer {
     this.#words = words;
     const exchanges: (() => void)[] = [];
     for (const group of groups) {
-      const sorter = new IdSorter(movedIdsOf(instance, group), words, group, exchanges.length);
+      const sorter = new IdSorter(idPermutationEffectOf(instance, group), words, group, exchanges.length);
       this.#sorted ??= sorter;
       exchanges.push(...sorter.exchanges);
     }

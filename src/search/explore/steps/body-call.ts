@@ -2,9 +2,9 @@
 
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
 import { isUntypedParameter, ReusableDraft, type StepLabel } from "../../../modelling/model/plain.ts";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { isHashConsed } from "../../../modelling/schema/plain/hash-consing.ts";
-import { remakeChoiceOnDraft } from "./choice-loops.ts";
+import { rebindParametersOnDraft } from "./choice-loops.ts";
 import { eachWordSource } from "./word-source.ts";
 
 /**
@@ -13,7 +13,7 @@ import { eachWordSource } from "./word-source.ts";
  * surrounding code must declare `given`, because a local variable is faster than one that all functions share.
  */
 export function bodyCallSource(
-  runs: PlainDataFallback,
+  runs: PlainDataActionRerunner,
   transition: Transition,
   choice: string,
   before: string,
@@ -22,7 +22,7 @@ export function bodyCallSource(
   const call = `${unit.bind(transition.body, "body")}(draft, ${choiceSource(unit, transition, choice)})`;
   const close = unit.afterBody;
   if (runs.areExpected) {
-    const everything = (note: CodeUnit["touch"]): string =>
+    const everything = (note: GeneratedCodeUnit["touch"]): string =>
       eachWordSource(instance.words, (i) => note(String(i), "-1"));
     const statements = `let given;
       try { given = ${call}, ${close} given; } catch (error) { if (!replaced.isInterrupted) throw error; }
@@ -46,7 +46,7 @@ export function bodyCallSource(
  * Generates the choice that a body receives. It is made again if it may hold an open array, which is closed by now, or a
  * part that the step of an earlier choice has replaced.
  */
-function choiceSource(unit: CodeUnit, transition: Transition, choice: string): string {
+function choiceSource(unit: GeneratedCodeUnit, transition: Transition, choice: string): string {
   const computed =
     unit.opensArrays || unit.replaced.isForeseen ? transition.parameters.filter(isUntypedParameter) : [];
   if (computed.length === 0) return choice;
@@ -55,7 +55,7 @@ function choiceSource(unit: CodeUnit, transition: Transition, choice: string): s
   const tests = computed.map(
     ([name]) => `(${unit.opensArrays || hasReplaced} && ${test}(${choice}.${name}, ${hasReplaced}))`,
   );
-  const again = `${unit.bind(remakeChoiceOnDraft, "chosenAgain")}(draft, ${unit.bind(transition, "transition")}, ${choice})`;
+  const again = `${unit.bind(rebindParametersOnDraft, "chosenAgain")}(draft, ${unit.bind(transition, "transition")}, ${choice})`;
   return `${tests.join(" || ")} ? ${again} : ${choice}`;
 }
 
@@ -75,8 +75,8 @@ function mayHoldPart(value: unknown, ofAnyKind: boolean, depth = 0): boolean {
 }
 
 /** Runs interrupted bodies again on plain data. */
-export class PlainDataFallback {
-  readonly unit: CodeUnit;
+export class PlainDataActionRerunner {
+  readonly unit: GeneratedCodeUnit;
   readonly instance: Instance;
   /** Whether bodies are known to need reruns. If not, the first interruption is thrown to the caller. */
   readonly areExpected: boolean;
@@ -86,7 +86,7 @@ export class PlainDataFallback {
    * @param canRestart whether the caller restarts when a body first replaces a part; other models then pay nothing for
    * that case
    */
-  constructor(unit: CodeUnit, instance: Instance, canRestart = false) {
+  constructor(unit: GeneratedCodeUnit, instance: Instance, canRestart = false) {
     const { assignsElements, keepsReplaced, replacesRecords } = instance.accessPatterns;
     this.unit = unit;
     this.instance = instance;
@@ -100,7 +100,7 @@ export class PlainDataFallback {
     this.unit.opened.abandon();
     this.#stage ??= new ReusableDraft(this.instance);
     const draft = this.#stage.show(root.load(before, address));
-    const answer = transition.body(draft, remakeChoiceOnDraft(draft, transition, choice));
+    const answer = transition.body(draft, rebindParametersOnDraft(draft, transition, choice));
     root.store(words, address, this.#stage.state, "");
     return answer;
   }

@@ -3,7 +3,7 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { addressOfPart, type Instance, type Transition } from "../../../modelling/model/instance.ts";
 import { isUntypedParameter, type StepLabel } from "../../../modelling/model/plain.ts";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 
 /**
@@ -12,7 +12,7 @@ import type { PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
  * state must be in scope.
  */
 export function choiceLoopsSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   instance: Instance,
   { parameters, makeChoice }: Transition,
   words: string,
@@ -36,7 +36,7 @@ const positions = new WeakMap<object, { [parameter: string]: number }>();
 
 /** Generates the statements that give a parameter its value in `choice`. */
 export function bindParameterSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   choice: object,
   parameter: Transition["parameters"][number],
   { code, value }: { code: string; value: string },
@@ -49,7 +49,7 @@ export function bindParameterSource(
 }
 
 /** Makes the current choice of a loop again on another draft, since a value of `chosen` may hold parts of the first, even in a closure. */
-export function remakeChoiceOnDraft(
+export function rebindParametersOnDraft(
   draft: unknown,
   { parameters, makeChoice }: Transition,
   choice: StepLabel["choice"],

@@ -1,9 +1,9 @@
 /** Reports action bodies that break their contract, for instance by writing to the state and then returning `false`. */
 
-import { actionBreach, BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
+import { actionPurityError, PURITY_BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { stateDiffLines } from "../../../modelling/schema/diff.ts";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 
 /**
  * Throws an error that says `what` a transition did wrong; −1 stands for `init`. If `than` and `words` are given, they
@@ -20,12 +20,12 @@ export function throwContractBreach(
   const [expected, found] = [than, words].map((state) => state && root.load(state, address));
   const fields = expected && found ? stateDiffLines(root, expected, found) : [];
   const where = fields.length > 0 ? ` (${fields.join(", ")})` : "";
-  throw actionBreach((transitions[transition] ?? init).name, what + where);
+  throw actionPurityError((transitions[transition] ?? init).name, what + where);
 }
 
 /** Returns a generator of calls of {@link throwContractBreach}. `than` names the words that `w` should equal. */
 export function contractBreachSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   instance: Instance,
 ): (transition: number, what: string, than?: string) => string {
   const [name, of] = [unit.bind(throwContractBreach, "breach"), unit.bind(instance, "instance")];
@@ -35,6 +35,6 @@ export function contractBreachSource(
 
 /** Generates a check that a body's `answer` is no promise or generator. `complain` generates the code that reports it. */
 export function synchronousResultCheckSource(answer: string, complain: (what: string) => string): string {
-  return `if (${answer} instanceof Promise) ${complain(BREACH_MESSAGES.promise)}
-    if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(BREACH_MESSAGES.generator)}`;
+  return `if (${answer} instanceof Promise) ${complain(PURITY_BREACH_MESSAGES.promise)}
+    if (typeof ${answer} === "object" && ${answer}?.[Symbol.toStringTag] === "Generator") ${complain(PURITY_BREACH_MESSAGES.generator)}`;
 }

@@ -2,15 +2,15 @@
 
 import type { Instance, Transition } from "../../../modelling/model/instance.ts";
 import type { DerivedField } from "../../../modelling/model/stages.ts";
-import type { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import type { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import { fieldAddress } from "../../../modelling/schema/types/record.ts";
-import { bodyCallSource, type PlainDataFallback } from "./body-call.ts";
-import { StateMemo } from "./memo.ts";
+import { bodyCallSource, type PlainDataActionRerunner } from "./body-call.ts";
+import { MemoizedStateFunction } from "./memo.ts";
 
 /** Like `bodyCallSource`. It runs the stages of a body one by one, if it has any. */
-export function stagedCallSource(
-  runs: PlainDataFallback,
+export function stagedBodyCallSource(
+  runs: PlainDataActionRerunner,
   transition: Transition,
   choice: string,
   before: string,
@@ -22,10 +22,10 @@ export function stagedCallSource(
 }
 
 /** The name of a function that updates the field in `w`. */
-function deriveSource(unit: CodeUnit, instance: Instance, derived: DerivedField): string {
+function deriveSource(unit: GeneratedCodeUnit, instance: Instance, derived: DerivedField): string {
   const { name, type, next } = derived;
   return unit.define(derived, "derive", (derive) => {
-    const memo = new StateMemo(instance, (draft) => type.encode(next(draft), name));
+    const memo = new MemoizedStateFunction(instance, (draft) => type.encode(next(draft), name));
     const { word, shift } = fieldAddress(instance.address, name) as BitPosition;
     const mask = (2 ** type.bits - 1) << shift;
     return `function ${derive}() {

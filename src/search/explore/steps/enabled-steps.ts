@@ -3,14 +3,14 @@
  * uses this.
  */
 
-import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
+import { PURITY_BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { ActionWithChoice } from "../../../modelling/model/plain.ts";
 import { runRethrowingSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
-import { type AccessMasks, CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { type AccessMasks, GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { type AccessPatterns, Unforeseen } from "../../../modelling/schema/drafts/replaced-parts.ts";
-import { bodyCallSource, PlainDataFallback } from "./body-call.ts";
+import { bodyCallSource, PlainDataActionRerunner } from "./body-call.ts";
 import { choiceLoopsSource } from "./choice-loops.ts";
 import { contractBreachSource, synchronousResultCheckSource, throwContractBreach } from "./contract.ts";
 import { eachWordSource, stateDraftSource } from "./word-source.ts";
@@ -38,7 +38,7 @@ interface Compiled {
 
 const FIRST_CAPACITY = 64;
 
-export class EnabledSteps {
+export class EnabledStepEnumerator {
   /** The current state. Write it, then call {@link list}. */
   readonly before: Int32Array;
   /** How many steps there are. */
@@ -72,12 +72,12 @@ export class EnabledSteps {
     const { words, transitions, accessPatterns } = instance;
     // A unit with notes would record the indexing in bodies as that of properties.
     const seen = this.#notes ? { ...accessPatterns } : accessPatterns;
-    const unit = new CodeUnit(this.#draft, this.#notes, seen);
+    const unit = new GeneratedCodeUnit(this.#draft, this.#notes, seen);
     const draft = stateDraftSource(unit, instance);
     const before = unit.bind(this.before, "before");
     const steps = unit.bind(this, "steps");
     const complain = contractBreachSource(unit, instance);
-    const runs = new PlainDataFallback(unit, instance);
+    const runs = new PlainDataActionRerunner(unit, instance);
     const restore = eachWordSource(words, (i) => `w[${i}] = ${before}[${i}];`);
     const changed = unit.differsFrom(before);
     const loops = (action: number, visit: (choice: string) => string): string =>
@@ -93,7 +93,7 @@ export class EnabledSteps {
           if (answer !== false) {
             ${visit(choice)}
             ${restore}
-          } else if (${changed}) ${complain(action, BREACH_MESSAGES.wrote, before)}
+          } else if (${changed}) ${complain(action, PURITY_BREACH_MESSAGES.wrote, before)}
         }`,
       );
     const isOutdated = (): boolean => seen.keepsReplaced && !runs.areExpected;
@@ -162,9 +162,9 @@ export class EnabledSteps {
       const was = step < count ? actions[step]! : Infinity;
       const is = step < this.count ? this.actions[step]! : Infinity;
       const [before, now] = [after, this.after].map((all) => all.subarray(step * words, (step + 1) * words));
-      if (was !== is) throwContractBreach(this.#instance, Math.min(was, is), BREACH_MESSAGES.differs);
+      if (was !== is) throwContractBreach(this.#instance, Math.min(was, is), PURITY_BREACH_MESSAGES.differs);
       if (before!.some((word, i) => word !== now![i]))
-        throwContractBreach(this.#instance, was, BREACH_MESSAGES.differs, before, now);
+        throwContractBreach(this.#instance, was, PURITY_BREACH_MESSAGES.differs, before, now);
     }
   }
 
@@ -245,7 +245,7 @@ export class EnabledSteps {
     // The steps of this state need not have been listed, so its bodies may run here for the first time.
     while (!this.#tryBodies(findName));
     if (name === undefined)
-      throw new RangeError(`${this.#instance.transitions[action]!.name} ${BREACH_MESSAGES.differs}`);
+      throw new RangeError(`${this.#instance.transitions[action]!.name} ${PURITY_BREACH_MESSAGES.differs}`);
     return name;
   }
 

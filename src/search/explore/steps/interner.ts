@@ -1,7 +1,7 @@
 import { growWords } from "./words.ts";
 
 /** A hash table that numbers short arrays of words in the order they first appear. Equal arrays get equal ids. */
-export class Interner {
+export class WordArrayInterner {
   readonly #width: number;
   #size = 0;
   #entries: Int32Array;

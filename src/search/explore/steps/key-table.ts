@@ -1,6 +1,6 @@
 /** Hash tables from keys of some words to numbers that are not negative. */
 
-import { hashWords, Interner } from "./interner.ts";
+import { hashWords, WordArrayInterner } from "./interner.ts";
 
 export interface KeyTable {
   /** The value of the key in the first words of `key`, or −1 if it has none. */
@@ -77,11 +77,11 @@ class InlineKeyTable implements KeyTable {
 
 /** The keys lie side by side, apart from the slots. */
 class InternedKeyTable implements KeyTable {
-  readonly #keys: Interner;
+  readonly #keys: WordArrayInterner;
   readonly #values: number[] = [];
 
   constructor(width: number) {
-    this.#keys = new Interner(width);
+    this.#keys = new WordArrayInterner(width);
   }
 
   get bytes(): number {

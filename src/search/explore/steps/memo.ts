@@ -8,13 +8,13 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { Breach, HIDDEN_CACHE_MESSAGE } from "../../../modelling/model/audit/breach.ts";
+import { Breach, UNSOUND_CACHING_MESSAGE } from "../../../modelling/model/audit/breach.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { Interner } from "./interner.ts";
+import { WordArrayInterner } from "./interner.ts";
 import { makeKeyTable } from "./key-table.ts";
-import { type PackedView, packedViewsOf } from "./packed-view.ts";
+import { type PackedStateView, packedStateViewsOf } from "./packed-view.ts";
 
-const KEPT = `a property looked at other parts of the state when it was asked again: ${HIDDEN_CACHE_MESSAGE}`;
+const KEPT = `a property looked at other parts of the state when it was asked again: ${UNSOUND_CACHING_MESSAGE}`;
 
 /** The first calls of a property are repeated, and then one call in so many. */
 const FIRST_ASKED_TWICE = 256;
@@ -47,8 +47,8 @@ class RepeatCheck {
 export const MAX_MEMO_KEY_BYTES = 2 ** 26;
 
 /** Memoizes a function of a state. */
-export class StateMemo<R> {
-  readonly #view: PackedView;
+export class MemoizedStateFunction<R> {
+  readonly #view: PackedStateView;
   readonly #ask: (draft: unknown, words: Int32Array) => R;
   readonly #mask: Int32Array;
   /** The indices of the words in which the mask has bits. The others need not be compared. */
@@ -74,7 +74,7 @@ export class StateMemo<R> {
     allRead: readonly Int32Array[] = [],
     maxBytes: number = MAX_MEMO_KEY_BYTES,
   ) {
-    this.#view = packedViewsOf(instance).one;
+    this.#view = packedStateViewsOf(instance).one;
     this.#ask = ask;
     this.#key = new Int32Array(instance.words);
     this.#mask = new Int32Array(instance.words);
@@ -127,22 +127,22 @@ export class StateMemo<R> {
 type AskPair<R> = (before: unknown, after: unknown, beforeWords: Int32Array, afterWords: Int32Array) => R;
 
 /** Memoizes a function of two states. */
-export class StatePairMemo<R> {
-  readonly #before: PackedView;
-  readonly #after: PackedView;
+export class MemoizedStatePairFunction<R> {
+  readonly #before: PackedStateView;
+  readonly #after: PackedStateView;
   readonly #ask: AskPair<R>;
   readonly #maxBytes: number;
   /** The indices of the words in which the mask has bits, over both states. */
   #places: readonly number[] = [];
-  #pairs = new Interner(0);
+  #pairs = new WordArrayInterner(0);
   readonly #key: Int32Array;
   readonly #mask: Int32Array;
   readonly #repeatCheck = new RepeatCheck();
   #answers: R[] = [];
 
   constructor(instance: Instance, ask: AskPair<R>, maxBytes: number = MAX_MEMO_KEY_BYTES) {
-    this.#before = packedViewsOf(instance).one;
-    this.#after = packedViewsOf(instance).other;
+    this.#before = packedStateViewsOf(instance).one;
+    this.#after = packedStateViewsOf(instance).other;
     this.#ask = ask;
     this.#maxBytes = maxBytes;
     this.#key = new Int32Array(2 * instance.words);
@@ -192,7 +192,7 @@ export class StatePairMemo<R> {
 
   /** Clears the cached results, but keeps the mask. */
   forget(): void {
-    this.#pairs = new Interner(this.#places.length);
+    this.#pairs = new WordArrayInterner(this.#places.length);
     this.#answers = [];
   }
 }

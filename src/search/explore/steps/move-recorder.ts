@@ -6,21 +6,21 @@
  * tells the caller when a footprint has grown.
  */
 
-import { BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
+import { PURITY_BREACH_MESSAGES } from "../../../modelling/model/audit/breach.ts";
 import type { ParameterValues } from "../../../modelling/model/choice.ts";
 import { addressOfPart, type Instance, type Transition } from "../../../modelling/model/instance.ts";
 import type { Domain, DomainNumbering } from "../../../modelling/schema/domain.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { BitPosition, PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 import { internedTypesIn } from "../../../modelling/schema/parts.ts";
-import { bodyCallSource, PlainDataFallback } from "./body-call.ts";
+import { bodyCallSource, PlainDataActionRerunner } from "./body-call.ts";
 import { bindParameterSource } from "./choice-loops.ts";
 import { contractBreachSource, synchronousResultCheckSource } from "./contract.ts";
-import { eachWordSource, someWordSource, stateDraftSource } from "./word-source.ts";
+import { eachWordSource, orOverWordsSource, stateDraftSource } from "./word-source.ts";
 import { allocateOffHeapWords, growWords } from "./words.ts";
 
 /** Masks over the state, `words` words for each move. */
-export interface Footprints {
+export interface MoveReadWriteMasks {
   readonly read: Int32Array;
   /** Bits written, whether or not that changed them. */
   readonly wrote: Int32Array;
@@ -59,7 +59,7 @@ interface Numbered {
 export class MoveFootprintRecorder {
   readonly moves: readonly MoveDescription[];
   /** All bits that each move has touched so far. */
-  readonly footprints: Footprints;
+  readonly footprints: MoveReadWriteMasks;
   /** Set when a move touches a bit for the first time. The caller clears it. */
   hasNewFootprint = false;
   /** The current state. Write it, then call {@link list}. */
@@ -76,7 +76,7 @@ export class MoveFootprintRecorder {
   readonly audit: () => void;
   readonly #words: number;
 
-  constructor(instance: Instance, known?: Footprints) {
+  constructor(instance: Instance, known?: MoveReadWriteMasks) {
     const { words, transitions } = instance;
     this.#words = words;
     this.idle = new Float64Array(transitions.length);
@@ -93,7 +93,7 @@ export class MoveFootprintRecorder {
     const read = allocateOffHeapWords(words);
     const wrote = allocateOffHeapWords(words);
     const added = allocateOffHeapWords(words);
-    const unit = new CodeUnit(
+    const unit = new GeneratedCodeUnit(
       allocateOffHeapWords(words),
       { read, written: { wrote, added } },
       instance.accessPatterns,
@@ -105,12 +105,12 @@ export class MoveFootprintRecorder {
     const complain = contractBreachSource(unit, instance);
     const footprints = unit.bind(this.footprints, "footprints");
     const restore = eachWordSource(words, (i) => `w[${i}] = ${before}[${i}];`);
-    const changed = someWordSource(words, (i) => `w[${i}] !== ${before}[${i}]`);
+    const changed = orOverWordsSource(words, (i) => `w[${i}] !== ${before}[${i}]`);
     const forget = eachWordSource(words, (i) => `read[${i}] = wrote[${i}] = added[${i}] = 0;`);
     const isNew = ["read", "wrote", "added"]
-      .map((notes) => someWordSource(words, (i) => `(${notes}[${i}] & ~known_${notes}[at + ${i}]) !== 0`))
+      .map((notes) => orOverWordsSource(words, (i) => `(${notes}[${i}] & ~known_${notes}[at + ${i}]) !== 0`))
       .join(" || ");
-    const runs = new PlainDataFallback(unit, instance);
+    const runs = new PlainDataActionRerunner(unit, instance);
     let first = 0;
     const actions = transitions.map((transition, action) => {
       const source = actionSource(
@@ -124,7 +124,7 @@ export class MoveFootprintRecorder {
           ${synchronousResultCheckSource("answer", (what) => complain(action, what))}
           if (answer !== false) {
             if (${changed}) { keep(move); ${restore} } else ${self}.idle[${action}]++;
-          } else if (${changed}) ${complain(action, BREACH_MESSAGES.wrote, before)}
+          } else if (${changed}) ${complain(action, PURITY_BREACH_MESSAGES.wrote, before)}
         }`,
       );
       first = source.end;
@@ -247,7 +247,7 @@ function movesOf(
  * parameter's filter rejects its value.
  */
 function actionSource(
-  runs: PlainDataFallback,
+  runs: PlainDataActionRerunner,
   words: string,
   transition: Transition,
   { numbered, drawn }: Shape,
@@ -306,7 +306,7 @@ function actionSource(
 
 /** Generates a `continue` for the case that the value with this `number` is not in its set. */
 function needSource(
-  unit: CodeUnit,
+  unit: GeneratedCodeUnit,
   words: string,
   { count, bit }: DomainNumbering<unknown>,
   address: PackedAddress,

@@ -1,11 +1,11 @@
 /** A read-only draft of a packed state for properties. It records which bits they read. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { UnpackedArrays } from "../../../modelling/schema/drafts/open-arrays.ts";
 import { stateDraftSource } from "./word-source.ts";
 
-export class PackedView {
+export class PackedStateView {
   /** The packed state. Fill it before reading `draft`. */
   readonly words: Int32Array;
   /** Bits read since the view was made, or since they were cleared. */
@@ -22,7 +22,7 @@ export class PackedView {
   constructor(instance: Instance, canOpen = false) {
     this.words = new Int32Array(instance.words);
     this.touched = new Int32Array(instance.words);
-    const unit = new CodeUnit(this.words, { read: this.touched }, instance.accessPatterns, canOpen);
+    const unit = new GeneratedCodeUnit(this.words, { read: this.touched }, instance.accessPatterns, canOpen);
     this.opensArrays = unit.opensArrays;
     this.#opened = unit.opened;
     this.draft = unit.evaluate(stateDraftSource(unit, instance));
@@ -43,21 +43,21 @@ export class PackedView {
 
 /** Two views that all properties share, because creating a view takes time proportional to the parts of a state. */
 interface Views {
-  readonly one: PackedView;
-  readonly other: PackedView;
+  readonly one: PackedStateView;
+  readonly other: PackedStateView;
 }
 
 const shared = new WeakMap<Instance, Views>();
 
 /** The shared views of an instance. Each user fills the words and clears `touched`. */
-export function packedViewsOf(instance: Instance): Views {
+export function packedStateViewsOf(instance: Instance): Views {
   const known = shared.get(instance);
   if (known !== undefined && known.one.opensArrays === instance.accessPatterns.readsElements) return known;
-  let other: PackedView | undefined;
+  let other: PackedStateView | undefined;
   const views: Views = {
-    one: new PackedView(instance, true),
+    one: new PackedStateView(instance, true),
     get other() {
-      other ??= new PackedView(instance, true);
+      other ??= new PackedStateView(instance, true);
       return other;
     },
   };

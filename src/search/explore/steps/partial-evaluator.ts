@@ -1,8 +1,8 @@
 /** Evaluates a guard on a state of which only a few bits are known, to see whether those bits alone make it false. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import { runRethrowingSwallowed, runWithSignalsMuted } from "../../../modelling/schema/drafts/alarm.ts";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { runDiscardingModelReports, runRethrowingSwallowed } from "../../../modelling/schema/drafts/alarm.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import { stateDraftSource } from "./word-source.ts";
 
@@ -33,7 +33,7 @@ export class PartialEvaluator {
       this.#isElsewhere = true;
       throw new LooksElsewhere();
     };
-    const unit = new CodeUnit(this.#words, { read: new Int32Array(instance.words), look });
+    const unit = new GeneratedCodeUnit(this.#words, { read: new Int32Array(instance.words), look });
     this.#draft = unit.evaluate(stateDraftSource(unit, instance));
   }
 
@@ -47,7 +47,8 @@ export class PartialEvaluator {
     this.#isElsewhere = false;
     try {
       return (
-        !runWithSignalsMuted(() => runRethrowingSwallowed(() => test(this.#draft))) && !this.#isElsewhere
+        !runDiscardingModelReports(() => runRethrowingSwallowed(() => test(this.#draft))) &&
+        !this.#isElsewhere
       );
     } catch {
       return false;

@@ -1,8 +1,8 @@
 /** Calls the code of properties, and remembers the current call in case it throws or never returns. */
 
 import { Abandoned, propertyCancellation, throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
-import { sensorReadings } from "../../../modelling/model/audit/sensors.ts";
-import { modelCodeSignals, takePendingError } from "../../../modelling/schema/drafts/alarm.ts";
+import { auditSensorReadings } from "../../../modelling/model/audit/sensors.ts";
+import { pendingModelCodeReports, takePendingError } from "../../../modelling/schema/drafts/alarm.ts";
 import type { WorkerActivity } from "./worker-activity.ts";
 
 /** A call of a property on a state or a step. */
@@ -37,14 +37,14 @@ export class PropertyCallTracker {
       this.#open = { property, before, after };
       this.#activity.ask(index, before, after);
       // A property may run while another state is being expanded, so that state's alarm is saved and restored.
-      const { error, wantsAudit } = modelCodeSignals;
-      modelCodeSignals.error = undefined;
-      modelCodeSignals.wantsAudit = false;
+      const { error, wantsAudit } = pendingModelCodeReports;
+      pendingModelCodeReports.error = undefined;
+      pendingModelCodeReports.wantsAudit = false;
       const given = this.#call(answer);
-      if (modelCodeSignals.wantsAudit)
-        sensorReadings.states.push({ state: before.slice(), hasSteps: after !== undefined });
-      modelCodeSignals.error = error;
-      modelCodeSignals.wantsAudit ||= wantsAudit;
+      if (pendingModelCodeReports.wantsAudit)
+        auditSensorReadings.states.push({ state: before.slice(), hasSteps: after !== undefined });
+      pendingModelCodeReports.error = error;
+      pendingModelCodeReports.wantsAudit ||= wantsAudit;
       this.#activity.answered();
       this.#open = undefined;
       return given;
@@ -57,10 +57,10 @@ export class PropertyCallTracker {
     try {
       throwIfAbandoned();
       const given = answer();
-      if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
+      if (pendingModelCodeReports.error !== undefined) throw pendingModelCodeReports.error;
       return given;
     } catch (error) {
-      if (!(modelCodeSignals.error instanceof Abandoned)) throw error;
+      if (!(pendingModelCodeReports.error instanceof Abandoned)) throw error;
       // The property is not to blame, whatever it has made of the error.
       this.#activity.answered();
       this.#open = undefined;

@@ -2,7 +2,7 @@
 
 import { type Instance, packState } from "../../../modelling/model/instance.ts";
 import { initialStates } from "../../../modelling/model/plain.ts";
-import type { EnabledSteps, Successor } from "./enabled-steps.ts";
+import type { EnabledStepEnumerator, Successor } from "./enabled-steps.ts";
 
 /** Steps of a random walk. */
 const WALK = 40;
@@ -13,7 +13,11 @@ const MAX_KEPT_STEPS = 20_000;
  * About `count` distinct states on random walks from the `first` states; the sample is the same each time. It omits
  * states in which an action throws, since the search reports those.
  */
-export function sampleStates(steps: EnabledSteps, first: readonly Int32Array[], count: number): Int32Array[] {
+export function sampleStates(
+  steps: EnabledStepEnumerator,
+  first: readonly Int32Array[],
+  count: number,
+): Int32Array[] {
   const seen = new Map<string, { readonly state: Int32Array; readonly next: readonly Int32Array[] }>();
   let keptSteps = 0;
   const successorsOf = (state: Int32Array): readonly Int32Array[] | undefined => {
@@ -58,7 +62,10 @@ export function packedInitialStatesOrNone(instance: Instance, most?: number): In
 }
 
 /** The steps of a state; `undefined` where an action throws. */
-export function successorsUnlessThrown(steps: EnabledSteps, state: Int32Array): Successor[] | undefined {
+export function successorsUnlessThrown(
+  steps: EnabledStepEnumerator,
+  state: Int32Array,
+): Successor[] | undefined {
   try {
     return steps.of(state);
   } catch {

@@ -1,7 +1,7 @@
 /** Stops code on the calling thread that takes too long, wherever it is. No `finally` within it runs then. */
 
 import { runInThisContext, Script } from "node:vm";
-import { modelCodeSignals } from "../../../modelling/schema/drafts/alarm.ts";
+import { pendingModelCodeReports } from "../../../modelling/schema/drafts/alarm.ts";
 
 export class TimedOut extends Error {
   override readonly name = "TimedOut";
@@ -27,14 +27,14 @@ const MAX_MILLISECONDS = 2 ** 32 - 1;
 /** Calls `task`. A limit costs a tenth of a millisecond.  @throws TimedOut */
 export function withinTime<T>(milliseconds: number, task: () => T): T {
   if (milliseconds > MAX_MILLISECONDS) return task();
-  const before = { ...modelCodeSignals };
+  const before = { ...pendingModelCodeReports };
   const usage = cpuUsage();
   scope[TASK] = task;
   try {
     return call.runInThisContext({ timeout: Math.ceil(milliseconds), displayErrors: false }) as T;
   } catch (error) {
     if (Object(error).code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") throw error;
-    Object.assign(modelCodeSignals, before);
+    Object.assign(pendingModelCodeReports, before);
     throw new TimedOut(cpuUsage(usage).user / 1000);
   } finally {
     delete scope[TASK];

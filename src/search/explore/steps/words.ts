@@ -15,7 +15,7 @@ export function allocateOffHeapWords(words: number): Int32Array {
 const [MAX_SMALL_BYTES, MIN_MAPPED_BYTES] = [2 ** 17, 2 ** 25];
 
 /** Allocates words that all threads share. Their buffer may be longer than they are. */
-export function sharedWords(words: number): Int32Array {
+export function allocateSharedWords(words: number): Int32Array {
   const bytes = 4 * words;
   const reserved = bytes > MAX_SMALL_BYTES ? Math.max(bytes, MIN_MAPPED_BYTES) : bytes;
   return new Int32Array(new SharedArrayBuffer(reserved), 0, words);

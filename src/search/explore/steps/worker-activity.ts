@@ -5,7 +5,7 @@
  * One worker writes the record without synchronization. A reader may see a stale value, and polls again.
  */
 
-import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeCallHooks } from "../../../modelling/model/foreign-code.ts";
 import { CACHE_LINE_WORDS } from "./words.ts";
 
 /**
@@ -26,7 +26,7 @@ const FIRST = -1;
 const MAX_INDEX = 0x3fffffff;
 
 /** The model code that a worker is running. */
-export type RunningCode =
+export type RunningModelCode =
   | { readonly kind: "init" }
   /** The actions, in a state. */
   | { readonly kind: "steps"; readonly state: Int32Array }
@@ -60,7 +60,7 @@ export class WorkerActivity {
 
   /** Counts each call of foreign code on this thread as progress. */
   watchForeignCalls(): void {
-    foreignCallHooks.onReturn = () => void this.#part[PROPERTY_CALLS]!++;
+    foreignCodeCallHooks.onReturn = () => void this.#part[PROPERTY_CALLS]!++;
   }
 
   /** From here until {@link resume}, the worker waits for other workers. */
@@ -119,7 +119,7 @@ export class WorkerActivity {
   }
 
   /** The model code that is running now; `undefined` if none is. */
-  get running(): RunningCode | undefined {
+  get running(): RunningModelCode | undefined {
     const [state, property, , , hasAfter] = this.#part;
     if (property !== 0) {
       const before = this.#part.slice(WORDS, WORDS + this.#words);

@@ -5,7 +5,7 @@ import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, majority, node, option, range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../explore.ts";
-import { findIndependence } from "../order.ts";
+import { observeStepIndependence } from "../order.ts";
 import { ShortestPathBuilder } from "../paths/find-paths.ts";
 import { runToCompletion } from "../paths/interruptible.ts";
 import { counters, type Draft, run } from "./fixtures/counters.ts";
@@ -100,7 +100,7 @@ describe("the run ends with an error of the model", () => {
         "reset(to: …) threw TypeError: `where` and `chosen` only look: write to the state in the body";
       expect(run(broken)).toMatchObject({ ending: "fault", fault: { message } });
       const instance = instantiate(broken);
-      const order = findIndependence(instance);
+      const order = observeStepIndependence(instance);
       expect(explore(instance, { order, maxBytes: 2 ** 24 })).toMatchObject({
         ending: "fault",
         fault: { message },

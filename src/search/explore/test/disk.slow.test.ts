@@ -6,7 +6,7 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
 import { whySpillFileIsFull } from "../kernel/spill-file.ts";
-import { searchPlainly } from "../plain-search.ts";
+import { runReferenceSearch } from "../plain-search.ts";
 import { diskHolding } from "./fixtures/disk.ts";
 import { planned } from "./fixtures/models.ts";
 import { crowd, maxBytes, moduleOf } from "./fixtures/parallel.ts";
@@ -21,7 +21,7 @@ describe("a search on disk", () => {
       const instance = instantiate(planned(plan));
       const options = { maxBytes, pastViolations: true };
       const { memory, bytes, ...found } = explore(instance, { ...options, disk: { ...file, maxHeld } });
-      const plain = searchPlainly(instance).states.map(({ state }) => JSON.stringify(state));
+      const plain = runReferenceSearch(instance).states.map(({ state }) => JSON.stringify(state));
       expect(statesIn(instance, memory).sort()).toEqual(plain.sort());
       expect(explore(instance, options)).toMatchObject(found);
     });

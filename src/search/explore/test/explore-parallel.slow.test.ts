@@ -4,7 +4,7 @@ import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel } from "../../../modelling/model/load.ts";
 import { isLong, sampleOf } from "../../../test/fixtures/tiers.ts";
 import { exploreParallel } from "../explore.ts";
-import { searchPlainly } from "../plain-search.ts";
+import { runReferenceSearch } from "../plain-search.ts";
 import { planned } from "./fixtures/models.ts";
 import { gateFor } from "./fixtures/paced.ts";
 import { agreedAnswer, commit, crowd, maxBytes, moduleOf, paced, run } from "./fixtures/parallel.ts";
@@ -45,7 +45,7 @@ test("Workers that join later end the run if they cannot load the model", async 
 describe("two-phase commit has the counts that TLC gives for the specification TwoPhase", () => {
   // github.com/tlaplus/Examples, specifications/transaction_commit; TLC counts the first state as one more step.
   test("with 3 participants, on plain data", async () => {
-    const plain = searchPlainly(instantiate(await loadModel(commit), { participants: 3 }));
+    const plain = runReferenceSearch(instantiate(await loadModel(commit), { participants: 3 }));
     expect([plain.states.length, plain.edges.length, plain.depth]).toEqual([288, 1145, 10]);
   });
 
@@ -59,7 +59,7 @@ describe("two-phase commit has the counts that TLC gives for the specification T
 
   // As among the fast tests, with more participants.
   test("with 5 participants, on plain data", async () => {
-    const plain = searchPlainly(instantiate(await loadModel(commit), { participants: 5 }));
+    const plain = runReferenceSearch(instantiate(await loadModel(commit), { participants: 5 }));
     expect([plain.states.length, plain.edges.length, plain.depth]).toEqual([8832, 58_145, 16]);
   });
 
@@ -101,7 +101,7 @@ describe("any number of workers", () => {
       const reference = { module: moduleOf("./models.js"), export: "planned", argument };
       const { ending, states } = await agreedAnswer(reference);
       if (ending === "complete") {
-        expect(states).toBe(searchPlainly(instantiate(planned(argument))).states.length);
+        expect(states).toBe(runReferenceSearch(instantiate(planned(argument))).states.length);
       }
     }
   });

@@ -3,7 +3,7 @@ import { catalog } from "../../../../models/catalog.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { isLong, sampleOfEach } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
-import { findIndependence, NoOrder } from "../order.ts";
+import { NoOrder, observeStepIndependence } from "../order.ts";
 import { findSymmetry, NoSymmetry } from "../reduce/interchangeable.ts";
 import { compare } from "./fixtures/order.ts";
 
@@ -18,12 +18,12 @@ describe("a search reduced by partial order", () => {
       const full = explore(instance, { maxStates, maxBytes: 2 ** 30 });
       if (full.ending === "states") continue;
       try {
-        const order = findIndependence(instance);
+        const order = observeStepIndependence(instance);
         compare(instance, full, { order });
         decided.push(model.name);
         const groups = findSymmetry(instance);
         compare(instance, full, {
-          order: findIndependence(instance, instance.defaultProperties, groups),
+          order: observeStepIndependence(instance, instance.defaultProperties, groups),
           groups,
         });
       } catch (error) {

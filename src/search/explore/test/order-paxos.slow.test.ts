@@ -3,17 +3,17 @@ import paxos from "../../../../models/protocols/paxos.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { isLong } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
-import { findIndependence } from "../order.ts";
+import { observeStepIndependence } from "../order.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
 
 describe("a search reduced by partial order", () => {
   test("visits 91,533 of 185,369 states of Paxos with three ballots, and 8,830 with symmetry", () => {
     const instance = instantiate(paxos, { ballots: 3 });
-    const order = findIndependence(instance);
+    const order = observeStepIndependence(instance);
     expect(explore(instance, { order })).toMatchObject({ ending: "complete", states: 91_533, depth: 24 });
     const groups = findSymmetry(instance);
     const both = explore(instance, {
-      order: findIndependence(instance, instance.defaultProperties, groups),
+      order: observeStepIndependence(instance, instance.defaultProperties, groups),
       groups,
     });
     expect(both).toMatchObject({ ending: "complete", states: 8_830 });
@@ -23,7 +23,7 @@ describe("a search reduced by partial order", () => {
     "visits under half the states of Paxos with four ballots, and a fourteenth with symmetry",
     () => {
       const instance = instantiate(paxos, { ballots: 4 });
-      const order = findIndependence(instance);
+      const order = observeStepIndependence(instance);
       expect(explore(instance, { order })).toMatchObject({
         ending: "complete",
         states: 3_596_575,
@@ -34,9 +34,11 @@ describe("a search reduced by partial order", () => {
       const nodes = groups.filter(({ sort }) => sort.startsWith("a"));
       expect(nodes).toHaveLength(1);
       expect(
-        explore(instance, { order: findIndependence(instance, all, nodes), groups: nodes }).states,
+        explore(instance, { order: observeStepIndependence(instance, all, nodes), groups: nodes }).states,
       ).toBeLessThanOrEqual(660_000);
-      expect(explore(instance, { order: findIndependence(instance, all, groups), groups })).toMatchObject({
+      expect(
+        explore(instance, { order: observeStepIndependence(instance, all, groups), groups }),
+      ).toMatchObject({
         ending: "complete",
         states: 314_370,
       });

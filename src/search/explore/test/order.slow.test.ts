@@ -5,7 +5,7 @@ import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, messages, node, range, record } from "../../../modelling/schema/schema.ts";
 import { isLong, scaled } from "../../../test/fixtures/tiers.ts";
 import { explore } from "../explore.ts";
-import { findIndependence } from "../order.ts";
+import { observeStepIndependence } from "../order.ts";
 import { compare, compareOnRandomModels } from "./fixtures/order.ts";
 
 describe("a search reduced by partial order", () => {
@@ -48,7 +48,7 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(late);
-    const order = findIndependence(instance);
+    const order = observeStepIndependence(instance);
     const less = compare(instance, explore(instance), { order });
     expect(less.violations).toHaveLength(1);
     expect(less.order!.footprints).not.toEqual(order.footprints);

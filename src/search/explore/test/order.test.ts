@@ -15,7 +15,7 @@ import {
   set,
 } from "../../../modelling/schema/schema.ts";
 import { type Exploration, explore } from "../explore.ts";
-import { findIndependence, NoOrder } from "../order.ts";
+import { NoOrder, observeStepIndependence } from "../order.ts";
 import { findSymmetry } from "../reduce/interchangeable.ts";
 import { StubbornSteps } from "../reduce/stubborn.ts";
 import { compare, compareOnRandomModels } from "./fixtures/order.ts";
@@ -135,7 +135,7 @@ describe("a search reduced by partial order", () => {
     });
     const instance = instantiate(late);
     const groups = findSymmetry(instance);
-    const reductions = { order: findIndependence(instance, ["fixed"], groups), groups };
+    const reductions = { order: observeStepIndependence(instance, ["fixed"], groups), groups };
     expect(compare(instance, explore(instance), reductions).violations).toHaveLength(1);
     expect(() => explore(instance, { ...reductions, groups: [] })).toThrow(
       "observed for other interchangeable ids",
@@ -167,7 +167,7 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(chain);
-    compare(instance, explore(instance), { order: findIndependence(instance) });
+    compare(instance, explore(instance), { order: observeStepIndependence(instance) });
   });
 
   test("does not put a step off for ever while other steps form a cycle", () => {
@@ -187,7 +187,7 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(circle);
-    const less = compare(instance, explore(instance), { order: findIndependence(instance) });
+    const less = compare(instance, explore(instance), { order: observeStepIndependence(instance) });
     expect(less.violations).toHaveLength(1);
   });
 
@@ -221,28 +221,28 @@ describe("a search reduced by partial order", () => {
         })),
     });
     const instance = instantiate(race);
-    const less = compare(instance, explore(instance), { order: findIndependence(instance) });
+    const less = compare(instance, explore(instance), { order: observeStepIndependence(instance) });
     expect(less.states).toBe(5);
   });
 
   test("is refused where a property looks at every step", () => {
     const instance = instantiate(grabbing((words) => ({ stays: words.step(() => true) })));
-    expect(() => findIndependence(instance)).toThrow(NoOrder);
-    expect(() => findIndependence(instance)).toThrow(
+    expect(() => observeStepIndependence(instance)).toThrow(NoOrder);
+    expect(() => observeStepIndependence(instance)).toThrow(
       /^\w+: --reduce order is not possible with stays, a property of steps; choose other properties with --property$/,
     );
   });
 
   test("is refused where a property looks at terminal states", () => {
     const instance = instantiate(grabbing((words) => ({ ends: words.atEnd(() => true) })));
-    expect(() => findIndependence(instance)).toThrow(/with ends, a property of terminal states;/);
+    expect(() => observeStepIndependence(instance)).toThrow(/with ends, a property of terminal states;/);
   });
 
   test("is refused where a property that is declared stable is not", () => {
     const instance = instantiate(
       grabbing((words) => ({ free: words.always((s) => s.taken.size === 0, { isStable: true }) })),
     );
-    expect(() => findIndependence(instance)).toThrow(
+    expect(() => observeStepIndependence(instance)).toThrow(
       /--reduce order is not possible with free, which is declared stable, but a step by drop can repair a violation; declare it/,
     );
   });

@@ -5,9 +5,9 @@ import { type Model, model } from "../../../modelling/model/model.ts";
 import { markInvariantCostly } from "../../../modelling/model/property.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { range } from "../../../modelling/schema/schema.ts";
-import { Search } from "../breadth-first/search.ts";
+import { SearchWorker } from "../breadth-first/search.ts";
 import { explore } from "../explore.ts";
-import { reserveMemory, SearchControlIndex, StopReason, stopSearch } from "../kernel/search-memory.ts";
+import { reserveSearchMemory, SearchControlIndex, StopReason, stopSearch } from "../kernel/search-memory.ts";
 
 /** One step leads to each of a hundred states. */
 function fan(test: (n: number) => boolean, isCostly = false): Model {
@@ -34,7 +34,7 @@ function searchUntilTenth(rest: () => boolean, onPause?: () => void) {
       return rest();
     }),
   );
-  const memory = reserveMemory({ ...instance, resetsDead: false }, 2 ** 22, 1);
+  const memory = reserveSearchMemory({ ...instance, resetsDead: false }, 2 ** 22, 1);
   const limits = { maxStates: Infinity, maxDepth: Infinity, maxBytes: 2 ** 22, pastViolations: false };
   const options = {
     memory,
@@ -46,7 +46,7 @@ function searchUntilTenth(rest: () => boolean, onPause?: () => void) {
     order: undefined,
   };
   // The audit is left out, since it asks the property about states of its own choice.
-  const search = new Search({ ...instance, isPure: true }, { ...options, ...(onPause && { onPause }) });
+  const search = new SearchWorker({ ...instance, isPure: true }, { ...options, ...(onPause && { onPause }) });
   const { findings, fault } = search.run();
   const violated = findings.violations.map(({ state }) => instance.root.load(state, instance.address));
   return { asked: asked.size, violated, fault, stop: memory.control[SearchControlIndex.stop] };

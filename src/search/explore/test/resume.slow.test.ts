@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { isLong, sampleOf, scaled } from "../../../test/fixtures/tiers.ts";
-import type { Snapshot } from "../checkpoints/snapshot.ts";
+import type { SearchSnapshot } from "../checkpoints/snapshot.ts";
 import type { ParallelOptions } from "../explore.ts";
 import { gateFor } from "./fixtures/paced.ts";
 import { crowd, moduleOf, paced } from "./fixtures/parallel.ts";
@@ -112,10 +112,10 @@ describe("a snapshot of a running search", () => {
   test.runIf(isLong)("can be resumed, however much the search has found since", async () => {
     const gate = gateFor(2);
     const subject = new Subject(paced("slowCrowd", gate), { counters: isLong ? 5 : 4 });
-    const kept: Snapshot[] = [];
+    const kept: SearchSnapshot[] = [];
     const snapshots = {
       everySeconds: 0.1,
-      async keep(snapshot: Snapshot) {
+      async keep(snapshot: SearchSnapshot) {
         Atomics.sub(gate, 0, 1);
         // What is in it must not change while it is written.
         await new Promise((resolve) => setTimeout(resolve, 50));

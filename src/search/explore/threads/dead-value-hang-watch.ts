@@ -9,7 +9,7 @@ import { compileDeadValueRules } from "../dead/applied-rules.ts";
 import { readGuardValuation } from "../dead/cells.ts";
 import { stateBitLayoutOf } from "../dead/state-map.ts";
 import type { StateReductionOptions } from "../kernel/merge-options.ts";
-import { readState } from "../kernel/read-state.ts";
+import { readStoredState } from "../kernel/read-state.ts";
 import { SearchControlIndex, type SearchMemory, StopReason, stopSearch } from "../kernel/search-memory.ts";
 import { WorkerActivity } from "../steps/worker-activity.ts";
 import { Watchdog } from "./watchdog.ts";
@@ -73,7 +73,7 @@ export class DeadValueHangWatch {
     const message = `a step depends on ${path}, and does not end once that is reset, so it is not dead here: correct the declaration for ${pattern}`;
     const worker = this.#activities.indexOf(stuck.find(({ suspect }) => suspect === declared)!);
     const { running } = new WorkerActivity(memory.activity, worker, memory.words, (index) =>
-      readState(memory, index),
+      readStoredState(memory, index),
     );
     const state = running?.kind === "steps" ? running.state : new Int32Array(memory.words);
     stopSearch(memory, StopReason.fault);

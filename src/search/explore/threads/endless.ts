@@ -21,7 +21,7 @@ import { workerPool } from "./worker-pool.ts";
 export interface HangDiagnosisTask extends ModelRebuildRecipe {
   /** A packed state; without one, the thread generates the initial states. */
   readonly state: Int32Array | undefined;
-  /** The buffer of a {@link SharedCurrentStep}. */
+  /** The buffer of a {@link CurrentStepPublisher}. */
   readonly attempt: SharedArrayBuffer;
 }
 
@@ -41,7 +41,7 @@ const HEAD = 3;
 const LONGEST = 4096;
 
 /** Publishes a thread's current attempt in shared memory, since a thread that is stuck sends no messages. */
-export class SharedCurrentStep {
+export class CurrentStepPublisher {
   readonly buffer: SharedArrayBuffer;
   readonly #head: Int32Array;
   readonly #label: Uint16Array;
@@ -233,7 +233,7 @@ export class ModelHangWatch {
 
   /** The attempt that does not end; `undefined` if each one does. */
   async #findEndless(state: Int32Array | undefined): Promise<Attempt | undefined> {
-    const current = new SharedCurrentStep();
+    const current = new CurrentStepPublisher();
     const task: HangDiagnosisTask = { ...this.#task, state, attempt: current.buffer };
     const pool = await workerPool({ module: SEARCH_WORKER_URL, threads: 1 });
     let isOver = false;

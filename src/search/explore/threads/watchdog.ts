@@ -1,12 +1,12 @@
 /** Notices workers that make no progress. A worker that is stuck in model code cannot report that itself. */
 
-import type { RunningCode, WorkerActivity } from "../steps/worker-activity.ts";
+import type { RunningModelCode, WorkerActivity } from "../steps/worker-activity.ts";
 
 /** What a worker is running, and for how long. */
 export interface WorkerStatus {
   readonly worker: number;
   /** `undefined` unless the worker has recorded that it runs model code. */
-  readonly running: RunningCode | undefined;
+  readonly running: RunningModelCode | undefined;
   /** Changes whenever the worker makes progress. */
   readonly mark: string;
   /** For how many polls the mark has stayed the same. */

@@ -2,15 +2,15 @@
 
 import { setTimeout as wait } from "node:timers/promises";
 import { MessageChannel, type MessagePort } from "node:worker_threads";
-import type { Limits } from "../breadth-first/limits.ts";
+import type { SearchLimits } from "../breadth-first/limits.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
 import type { StateReductionOptions } from "../kernel/merge-options.ts";
 import type { PartitionRouterSetup } from "../kernel/partition-router.ts";
 import {
-  buffersOf,
   type MemoryBuffers,
   SearchControlIndex,
   type SearchMemory,
+  searchMemoryBuffersOf,
 } from "../kernel/search-memory.ts";
 import type { IndependenceObservations } from "../reduce/stubborn.ts";
 import type { ModelRebuildRecipe } from "./model-task.ts";
@@ -20,7 +20,7 @@ import type { PoolOptions } from "./worker-pool.ts";
 /** What a worker is sent. */
 export interface WorkerTask extends ModelRebuildRecipe, StateReductionOptions {
   readonly memory: MemoryBuffers;
-  readonly limits: Limits;
+  readonly limits: SearchLimits;
   readonly properties: readonly string[];
   readonly worker: number;
   /** Blocks to expand first. */
@@ -33,7 +33,7 @@ export interface WorkerTask extends ModelRebuildRecipe, StateReductionOptions {
 
 export interface WorkerGroupOptions extends StateReductionOptions {
   readonly memory: SearchMemory;
-  readonly limits: Limits;
+  readonly limits: SearchLimits;
   readonly properties: readonly string[];
   readonly unsettled: readonly number[];
   readonly order: IndependenceObservations | undefined;
@@ -109,7 +109,7 @@ export class WorkerGroup {
       order,
       limits,
       properties,
-      memory: buffersOf(memory),
+      memory: searchMemoryBuffersOf(memory),
       worker,
       unsettled: worker === 0 ? unsettled : [],
       port: this.#channels[worker]?.port2,

@@ -2,22 +2,22 @@
 
 import { stepsOfTransition } from "../../../modelling/model/plain.ts";
 import type { SearchReport } from "../breadth-first/report.ts";
-import { Search } from "../breadth-first/search.ts";
+import { SearchWorker } from "../breadth-first/search.ts";
 import { labelThread } from "../calls/watch-threads.ts";
 import { PartitionRouter } from "../kernel/partition-router.ts";
-import { attachMemory, SearchControlIndex } from "../kernel/search-memory.ts";
-import { type HangDiagnosisTask, SharedCurrentStep, threadLabelOf } from "./endless.ts";
+import { attachSearchMemory, SearchControlIndex } from "../kernel/search-memory.ts";
+import { CurrentStepPublisher, type HangDiagnosisTask, threadLabelOf } from "./endless.ts";
 import { rebuildModelInstance } from "./model-task.ts";
 import type { WorkerTask } from "./worker-group.ts";
 
 export default async function runSearchTask(task: WorkerTask): Promise<SearchReport> {
   labelThread(threadLabelOf(task));
   const { port, router, ...options } = task;
-  const memory = attachMemory(task.memory);
+  const memory = attachSearchMemory(task.memory);
   const instance = await rebuildModelInstance(task).finally(() =>
     Atomics.add(memory.control, SearchControlIndex.loaded, 1),
   );
-  return new Search(instance, {
+  return new SearchWorker(instance, {
     ...options,
     memory,
     router: router && new PartitionRouter(router, instance.words),
@@ -30,7 +30,7 @@ export async function tryAll(task: HangDiagnosisTask): Promise<void> {
   const instance = await rebuildModelInstance(task);
   const { root, address, init, transitions } = instance;
   const state = task.state === undefined ? root.initial : root.load(task.state, address);
-  const current = new SharedCurrentStep(task.attempt);
+  const current = new CurrentStepPublisher(task.attempt);
   for (const transition of task.state === undefined ? [init] : transitions) {
     const action = transitions.indexOf(transition);
     current.note({ action, step: null });

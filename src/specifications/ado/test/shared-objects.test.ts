@@ -3,7 +3,7 @@ import type { Method } from "../ado-r.ts";
 import {
   type CondensedAdo,
   initialCondensedAdo,
-  latestOwner,
+  latestAdoOwner,
   type RemainingClientRights,
 } from "../condensed.ts";
 import { InternedAdoOperations } from "../shared-objects.ts";
@@ -22,7 +22,7 @@ function outcomes(shared: InternedAdoOperations, object: CondensedAdo, client: n
   const state = stateForNext(object, client);
   const plain = [
     { what: "nothing", after: object },
-    ...pulls(object, client).map(({ after, ...what }) => ({ what, owner: latestOwner(after), after })),
+    ...pulls(object, client).map(({ after, ...what }) => ({ what, owner: latestAdoOwner(after), after })),
     ...preempted(object).map((after) => ({ what: "preempted", after })),
     ...pushes(object, client).map(({ after, ...what }) => ({ what, after })),
     ...(state === undefined ? [] : effects(state)).flatMap(([next, answer]) =>

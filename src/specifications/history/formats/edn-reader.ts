@@ -1,33 +1,33 @@
 /** Parses EDN, the format of Jepsen's histories, into plain values. */
 
 import { canonicalText, type Value } from "../operations/value.ts";
-import { EdnSpelling } from "./edn-spelling.ts";
-import { addField, type HistoryFileRecord, type HistoryRecordFile } from "./record-file.ts";
+import { EdnNameDisambiguator } from "./edn-spelling.ts";
+import { addFieldIfAbsent, type HistoryFileRecord, type HistoryRecordFile } from "./record-file.ts";
 import { parseExactDecimal, parseExactInteger, type TextCursor } from "./text-cursor.ts";
 
 /** The records of an EDN text, one after another or in lists, without their tags. Integers are exact. As plain values,
  *  vectors and lists become lists; maps become records; keywords are their names and symbols and characters their text,
- *  but see `EdnSpelling`; sets and tagged values become records with one field, `#set` or `#tag`. */
+ *  but see `EdnNameDisambiguator`; sets and tagged values become records with one field, `#set` or `#tag`. */
 export function readEdnRecords(cursor: TextCursor): HistoryRecordFile {
   const { at } = cursor;
   return {
     cursor,
     ...readEdnWithDistinctNames(cursor, (reader) => reader.records(at)),
-    placeOf: (record, field) => new EdnReader(cursor, new EdnSpelling()).placeOf(record, field),
+    placeOf: (record, field) => new EdnReader(cursor, new EdnNameDisambiguator()).placeOf(record, field),
   };
 }
 
 /** The value that begins here.  @throws HistoryFileError */
 export function readEdnValue(cursor: TextCursor): Value {
-  return new EdnReader(cursor, new EdnSpelling()).value();
+  return new EdnReader(cursor, new EdnNameDisambiguator()).value();
 }
 
 /** Reads a text with `read`, and again if that is needed to tell its names apart. */
 export function readEdnWithDistinctNames<Read>(cursor: TextCursor, read: (reader: EdnReader) => Read): Read {
-  let spelling = new EdnSpelling();
+  let spelling = new EdnNameDisambiguator();
   let found = read(new EdnReader(cursor, spelling));
   if (spelling.mayMeetStringsIn(cursor.text)) {
-    spelling = new EdnSpelling({ notesStrings: true });
+    spelling = new EdnNameDisambiguator({ notesStrings: true });
     found = read(new EdnReader(cursor, spelling));
   }
   const settled = spelling.settled();
@@ -84,7 +84,7 @@ function isOfWord(code: number): boolean {
 /** Reads what stands where the cursor is. */
 export class EdnReader {
   readonly #cursor: TextCursor;
-  readonly #spelling: EdnSpelling;
+  readonly #spelling: EdnNameDisambiguator;
   /** Whether what is read is compared with other values. */
   #isContent = true;
   /** Whether the last string had a backslash. */
@@ -94,7 +94,7 @@ export class EdnReader {
   /** The keys of the last record, by their places in it. */
   readonly #keys: string[] = [];
 
-  constructor(cursor: TextCursor, spelling: EdnSpelling) {
+  constructor(cursor: TextCursor, spelling: EdnNameDisambiguator) {
     this.#cursor = cursor;
     this.#spelling = spelling;
   }
@@ -142,7 +142,8 @@ export class EdnReader {
       this.#isContent = isContent(name);
       const value = this.value();
       this.#isContent = false;
-      if (!addField(fields, name, value)) cursor.fail(`the key ${name} twice`, "leave one out", keyAt);
+      if (!addFieldIfAbsent(fields, name, value))
+        cursor.fail(`the key ${name} twice`, "leave one out", keyAt);
     }
     this.#isContent = true;
     return { at, fields };
@@ -253,7 +254,7 @@ export class EdnReader {
     for (const opened = this.#enter(); this.#hasMore(opened); ) {
       const { at } = this.#cursor;
       const name = this.#key(opened);
-      if (!addField(fields, name, this.value()))
+      if (!addFieldIfAbsent(fields, name, this.value()))
         this.#cursor.fail(`the key ${name} twice`, "leave one out", at);
     }
     return fields;

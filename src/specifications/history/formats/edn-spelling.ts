@@ -3,9 +3,9 @@
 import type { Value } from "../operations/value.ts";
 
 /** EDN makes distinctions that JSON lacks: a name is a string, a keyword or a symbol, and 1 differs from 1.0. */
-export type EdnName = "string" | "keyword" | "symbol";
+export type EdnNameKind = "string" | "keyword" | "symbol";
 
-const MARKS: Readonly<Record<EdnName, string>> = { string: "", keyword: ":", symbol: "'" };
+const MARKS: Readonly<Record<EdnNameKind, string>> = { string: "", keyword: ":", symbol: "'" };
 
 const MAX_NAMES_TO_LOOK_FOR = 20;
 
@@ -18,8 +18,8 @@ interface Changes {
 /** How names and numbers of one EDN text are written as values. Each is what it would be in JSON, a keyword its name,
  *  unless the text has different ones of that name: then a keyword keeps its colon, a symbol gets a quote, and 1.0 is the
  *  record `{"#number": "1.0"}`. Whether that is so is known at the end of the text, which is then read a second time. */
-export class EdnSpelling {
-  readonly #met: Readonly<Record<EdnName, Set<string>>> = {
+export class EdnNameDisambiguator {
+  readonly #met: Readonly<Record<EdnNameKind, Set<string>>> = {
     string: new Set(),
     keyword: new Set(),
     symbol: new Set(),
@@ -37,7 +37,7 @@ export class EdnSpelling {
     this.#notesStrings = notesStrings;
   }
 
-  name(kind: EdnName, name: string): string {
+  name(kind: EdnNameKind, name: string): string {
     // There are far more strings than other names, and hardly ever one that matters.
     if (kind !== "string" || this.#notesStrings) this.#met[kind].add(name);
     return this.#changed.size === 0 ? name : (this.#changed.get(`${kind} ${name}`) ?? name);
@@ -64,11 +64,11 @@ export class EdnSpelling {
   }
 
   /** The spelling that tells apart what was met; nothing if this one does. */
-  settled(): EdnSpelling | undefined {
+  settled(): EdnNameDisambiguator | undefined {
     const { string, keyword, symbol } = this.#met;
     const taken = new Set(string);
     const changed = new Map<string, string>();
-    const settle = (kind: EdnName, names: ReadonlySet<string>): void => {
+    const settle = (kind: EdnNameKind, names: ReadonlySet<string>): void => {
       for (const name of names) {
         let text = name;
         while (taken.has(text)) text = MARKS[kind] + text;
@@ -80,6 +80,6 @@ export class EdnSpelling {
     settle("symbol", symbol);
     const decimals = new Set([...this.#wholeDecimals].filter((value) => this.#integers.has(value)));
     const isSettled = changed.size === 0 && decimals.size === 0;
-    return isSettled ? undefined : new EdnSpelling({ changed, decimals });
+    return isSettled ? undefined : new EdnNameDisambiguator({ changed, decimals });
   }
 }

@@ -3,7 +3,7 @@
 import type { History } from "../operations/history.ts";
 import type { FailedCall } from "../operations/history-recorder.ts";
 import { readEdnRecords, readEdnValue } from "./edn-reader.ts";
-import { hasClientNames, type JoinedFiles, joinFiles } from "./joined-files.ts";
+import { hasClientNames, type JoinedHistoryFiles, joinHistoryFiles } from "./joined-files.ts";
 import { readJsonRecords, readJsonValue } from "./json-reader.ts";
 import { isJepsenLog, readJepsenLogRecords } from "./log-reader.ts";
 import { readPossiblyNestedRecords } from "./nested-records.ts";
@@ -12,7 +12,7 @@ import { TWO_CALLS_IN_FLIGHT_MESSAGE } from "./recorded-calls.ts";
 import { type EventReadingOptions, historyOfEvents } from "./recorded-events.ts";
 import { historyOfOperations } from "./recorded-operations.ts";
 import { readTableRecords } from "./table-reader.ts";
-import { HistoryFileError, linesAt, TextCursor } from "./text-cursor.ts";
+import { HistoryFileError, lineNumbersAtOffsets, TextCursor } from "./text-cursor.ts";
 
 /** How a file is read. */
 export interface HistoryFileOptions extends EventReadingOptions {
@@ -45,7 +45,7 @@ export interface RecordedHistory {
  */
 export function parseHistory(text: string, options: HistoryFileOptions): RecordedHistory {
   const file = parseHistoryRecords(text, options.file);
-  return historyIn(file, options, (offsets) => ({ lines: linesAt(file.cursor.text, offsets) }));
+  return historyIn(file, options, (offsets) => ({ lines: lineNumbersAtOffsets(file.cursor.text, offsets) }));
 }
 
 export interface HistoryText {
@@ -63,13 +63,13 @@ export function parseJoinedHistory(
   options: EventReadingOptions,
 ): RecordedHistory {
   const files = texts.map(({ file, text }) => parseHistoryRecords(text, file));
-  const historyOf = (joined: JoinedFiles) => historyIn(joined, options, joined.placesOf);
+  const historyOf = (joined: JoinedHistoryFiles) => historyIn(joined, options, joined.placesOf);
   try {
-    return historyOf(joinFiles(files));
+    return historyOf(joinHistoryFiles(files));
   } catch (error) {
     if (!(error instanceof HistoryFileError && error.message.includes(TWO_CALLS_IN_FLIGHT_MESSAGE)))
       throw error;
-    return historyOf(joinFiles(files, true));
+    return historyOf(joinHistoryFiles(files, true));
   }
 }
 

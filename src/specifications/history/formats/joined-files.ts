@@ -1,12 +1,12 @@
 /** Joins the records of several files, such as one for each client, into those of one history. */
 
-import { nameOfKey } from "../operations/recording.ts";
+import { historyNameOfKey } from "../operations/recording.ts";
 import { type HistoryFileRecord, type HistoryRecordFile, recordFieldsOf } from "./record-file.ts";
 import { nameFromRecordedValue } from "./recorded-calls.ts";
-import { linesAt, TextCursor } from "./text-cursor.ts";
+import { lineNumbersAtOffsets, TextCursor } from "./text-cursor.ts";
 
 /** The records of several files. Their offsets count as if the texts stood one after another. */
-export interface JoinedFiles extends HistoryRecordFile {
+export interface JoinedHistoryFiles extends HistoryRecordFile {
   /** The files and lines of such offsets. */
   readonly placesOf: (offsets: readonly number[]) => { files: string[]; lines: number[] };
 }
@@ -15,7 +15,7 @@ export interface JoinedFiles extends HistoryRecordFile {
  * The records of a file that names no client get one from the name of the file.
  * @param areApart whether each file numbers its own clients. Client 0 of `n1.edn` is then `1/0`.
  */
-export function joinFiles(files: readonly HistoryRecordFile[], areApart = false): JoinedFiles {
+export function joinHistoryFiles(files: readonly HistoryRecordFile[], areApart = false): JoinedHistoryFiles {
   const starts = [0];
   for (const { cursor } of files) starts.push(starts.at(-1)! + cursor.text.length + 1);
   const indexAt = (at: number): number => {
@@ -34,7 +34,7 @@ export function joinFiles(files: readonly HistoryRecordFile[], areApart = false)
   }
   const taken = areApart
     ? []
-    : files.flatMap(({ records }) => records.map((one) => nameOfKey(clientOf(one))));
+    : files.flatMap(({ records }) => records.map((one) => historyNameOfKey(clientOf(one))));
   const clients = clientsOfFiles(files, new Set(taken));
   return {
     cursor: new JoinedCursor("", files[0]!.cursor.file),
@@ -56,7 +56,7 @@ export function joinFiles(files: readonly HistoryRecordFile[], areApart = false)
       const indices = offsets.map(indexAt);
       const own = files.map((): number[] => []);
       for (const [position, i] of indices.entries()) own[i]!.push(offsets[position]! - starts[i]!);
-      const lines = files.map(({ cursor }, i) => linesAt(cursor.text, own[i]!).values());
+      const lines = files.map(({ cursor }, i) => lineNumbersAtOffsets(cursor.text, own[i]!).values());
       return {
         files: indices.map((i) => files[i]!.cursor.file),
         lines: indices.map((i) => lines[i]!.next().value!),
@@ -101,6 +101,8 @@ function clientsOfFiles(
   ];
   const isFit = (clients: readonly (string | number | undefined)[]): clients is (string | number)[] =>
     new Set(clients).size === paths.length &&
-    clients.every((client) => client !== undefined && client !== "nemesis" && !taken.has(nameOfKey(client)));
+    clients.every(
+      (client) => client !== undefined && client !== "nemesis" && !taken.has(historyNameOfKey(client)),
+    );
   return choices.find(isFit) ?? paths;
 }

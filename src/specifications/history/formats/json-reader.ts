@@ -1,7 +1,7 @@
 /** A JSON parser that keeps large integers exact and tracks source positions. */
 
 import type { Value } from "../operations/value.ts";
-import { addField, type HistoryFileRecord, type HistoryRecordFile } from "./record-file.ts";
+import { addFieldIfAbsent, type HistoryFileRecord, type HistoryRecordFile } from "./record-file.ts";
 import { parseExactDecimal, parseExactInteger, type TextCursor } from "./text-cursor.ts";
 
 /** The records of a text of JSON values, one after another or in lists. Integers are exact. */
@@ -94,7 +94,8 @@ function readObject(cursor: TextCursor): Value {
   const fields: Record<string, Value> = {};
   readFields(cursor, (name, nameAt) => {
     const value = readJsonValue(cursor);
-    if (!addField(fields, name, value)) cursor.fail(`the field "${name}" twice`, "leave one out", nameAt);
+    if (!addFieldIfAbsent(fields, name, value))
+      cursor.fail(`the field "${name}" twice`, "leave one out", nameAt);
   });
   return fields;
 }

@@ -6,7 +6,7 @@ import { isList, type Value } from "../operations/value.ts";
 export type RecordedTimestamp = number | bigint;
 
 /** The advice for a value that is not a time. */
-export const TIME_HINT = "write a number, or a date such as 2024-05-17T09:30:00.123Z";
+export const TIMESTAMP_FORMAT_HINT = "write a number, or a date such as 2024-05-17T09:30:00.123Z";
 
 /** A call or a return. */
 export interface TimedCallOrReturn {

@@ -30,7 +30,7 @@ export function recordFieldsOf({ fields }: HistoryFileRecord): RecordFields | un
 }
 
 /** Adds a field, whatever it is called. Says whether it is a new one. */
-export function addField(fields: Record<string, Value>, name: string, value: Value): boolean {
+export function addFieldIfAbsent(fields: Record<string, Value>, name: string, value: Value): boolean {
   if (fields[name] !== undefined && Object.hasOwn(fields, name)) return false;
   if (name === "__proto__")
     Object.defineProperty(fields, name, { value, enumerable: true, configurable: true, writable: true });

@@ -1,7 +1,13 @@
 /** Pairs recorded invocation and completion events into calls. */
 
 import { canonicalText, type Value } from "../operations/value.ts";
-import { compareTimes, parseTimestamps, type RecordedTimestamp, sortByTime, TIME_HINT } from "./moments.ts";
+import {
+  compareTimes,
+  parseTimestamps,
+  type RecordedTimestamp,
+  sortByTime,
+  TIMESTAMP_FORMAT_HINT,
+} from "./moments.ts";
 import {
   type HistoryFileRecord,
   type HistoryRecordFile,
@@ -247,7 +253,7 @@ function byTime(
   if (unread >= 0) {
     if (seemAscending(written)) return undefined;
     const problem = `${canonicalText(written[unread]!)} is no time, and the lines seem out of order`;
-    file.cursor.fail(problem, TIME_HINT, file.placeOf(events[unread]!.record, name));
+    file.cursor.fail(problem, TIMESTAMP_FORMAT_HINT, file.placeOf(events[unread]!.record, name));
   }
   if (isInOrder(events, times as RecordedTimestamp[])) return events;
   const moments = events.map((event, i) => {

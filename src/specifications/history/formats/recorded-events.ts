@@ -1,8 +1,8 @@
 /** Builds a history from Jepsen-style event records. */
 
 import type { Operation } from "../operations/history.ts";
-import type { FailedCall, HistoryWithOffsets } from "../operations/history-recorder.ts";
-import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
+import type { FailedCall, HistoryWithTextOffsets } from "../operations/history-recorder.ts";
+import { historyNameOfKey, type RecordedMethodDecoder, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, isSameValue, type Value } from "../operations/value.ts";
 import type { HistoryRecordFile } from "./record-file.ts";
 import {
@@ -33,7 +33,7 @@ export interface EventReadingOptions {
 export function historyOfEvents(
   file: HistoryRecordFile,
   { recording, hasKeyPairs, endsAreEnough = false, needsProcesses = false }: EventReadingOptions,
-): HistoryWithOffsets {
+): HistoryWithTextOffsets {
   const { calls, events } =
     endsAreEnough && hasUnpairedEvents(file)
       ? unpairedCallsOf(file, { needsProcesses, isEndOf: (call, end) => isRepeatedBy(call, end, recording) })
@@ -83,7 +83,7 @@ function hasPairs(calls: readonly RecordedCall[], { key, methods }: Recording): 
 }
 
 /** Whether a value is a key with what belongs to it: `[key, value]`, or `[key, old, new]` where there are several. */
-function isKeyed(value: Value, method: RecordedMethod | undefined): value is readonly Value[] {
+function isKeyed(value: Value, method: RecordedMethodDecoder | undefined): value is readonly Value[] {
   if (!isList(value)) return false;
   const arity = method?.arity ?? 1;
   return value.length === 2 || (arity > 1 && value.length === arity + 1);
@@ -123,7 +123,7 @@ class CallReading {
     const given = this.#argsOf(recorded, method, value, key);
     const isArgument = this.#recording.key === "argument";
     const args = isArgument ? given.toSpliced(0, 0, key ?? null) : given;
-    const instance = isArgument || key === undefined ? undefined : nameOfKey(key);
+    const instance = isArgument || key === undefined ? undefined : historyNameOfKey(key);
     if (end !== undefined) this.#requireKey(end, end.fields.key, key);
     const name = method.method;
     if (end?.type === "ok") {
@@ -137,7 +137,7 @@ class CallReading {
     return ended === undefined ? { kind: "pending", ...of } : { kind: "pending", ...of, abandoned: ended };
   }
 
-  #methodOf({ fields: { f }, record }: RecordedEvent): RecordedMethod {
+  #methodOf({ fields: { f }, record }: RecordedEvent): RecordedMethodDecoder {
     const { methods } = this.#recording;
     const method = f === undefined ? this.#onlyMethod() : methods.get(nameFromRecordedValue(f));
     if (method !== undefined) return method;
@@ -147,13 +147,16 @@ class CallReading {
   }
 
   /** The method to assume if the log names none. */
-  #onlyMethod(): RecordedMethod | undefined {
+  #onlyMethod(): RecordedMethodDecoder | undefined {
     const [only, ...others] = this.#recording.methods.values();
     return others.every(({ method }) => method === only?.method) ? only : undefined;
   }
 
   /** The key of a call, and its value without it. */
-  #split({ fields, record }: RecordedEvent, method: RecordedMethod): readonly [Value | undefined, Value] {
+  #split(
+    { fields, record }: RecordedEvent,
+    method: RecordedMethodDecoder,
+  ): readonly [Value | undefined, Value] {
     const { key, value = null } = fields;
     if (key !== undefined) return [key, value];
     if (this.#hasKeyPairs && isKeyed(value, method)) return [value[0]!, dropKey(value)];
@@ -164,7 +167,7 @@ class CallReading {
 
   #argsOf(
     { call: { fields, record }, end }: RecordedCall,
-    method: RecordedMethod,
+    method: RecordedMethodDecoder,
     value: Value,
     key: Value | undefined,
   ): readonly Value[] {
@@ -193,7 +196,7 @@ class CallReading {
 
   #resultOf(
     end: RecordedEvent,
-    method: RecordedMethod,
+    method: RecordedMethodDecoder,
     args: readonly Value[],
     key: Value | undefined,
   ): Value {
@@ -215,7 +218,7 @@ class CallReading {
   }
 
   /** The value of a return, without the key. */
-  #valueOf(end: RecordedEvent, method: RecordedMethod, key: Value | undefined): Value {
+  #valueOf(end: RecordedEvent, method: RecordedMethodDecoder, key: Value | undefined): Value {
     const { value = null } = end.fields;
     if (!this.#hasKeyPairs || !isKeyed(value, method)) return value;
     this.#requireKey(end, value[0], key);
@@ -223,7 +226,7 @@ class CallReading {
   }
 
   /** Whether no return of the method has a value. */
-  #isSilent({ method }: RecordedMethod): boolean {
+  #isSilent({ method }: RecordedMethodDecoder): boolean {
     this.#answering ??= new Set(
       this.#calls
         .filter(({ end }) => end?.type === "ok" && end.fields.value !== undefined)

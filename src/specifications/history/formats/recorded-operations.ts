@@ -1,15 +1,19 @@
 /** Builds a history from records that each hold a whole operation with its timestamps. */
 
 import { closestSpelling } from "../../../base/suggestion.ts";
-import { type ClientCall, HistoryRecorder, type HistoryWithOffsets } from "../operations/history-recorder.ts";
-import { nameOfKey, type RecordedMethod, type Recording } from "../operations/recording.ts";
+import {
+  type ClientCall,
+  HistoryRecorder,
+  type HistoryWithTextOffsets,
+} from "../operations/history-recorder.ts";
+import { historyNameOfKey, type RecordedMethodDecoder, type Recording } from "../operations/recording.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 import {
   compareTimes,
   parseTimestamps,
   type RecordedTimestamp,
   sortByTime,
-  TIME_HINT,
+  TIMESTAMP_FORMAT_HINT,
   type TimedCallOrReturn,
 } from "./moments.ts";
 import {
@@ -23,7 +27,7 @@ import { nameFromRecordedValue, TWO_CALLS_IN_FLIGHT_MESSAGE } from "./recorded-c
 /** The history that whole operations tell, one record each in any order: client, method, args, key,
  *  result, and the times invoked and returned, in one unit. Without returned, an operation is pending.
  *  @throws HistoryFileError */
-export function historyOfOperations(file: HistoryRecordFile, recording: Recording): HistoryWithOffsets {
+export function historyOfOperations(file: HistoryRecordFile, recording: Recording): HistoryWithTextOffsets {
   const { records } = file;
   const times = parseTimestamps(
     ["invoked", "returned"].flatMap((field) =>
@@ -124,7 +128,9 @@ class OperationReading {
     const need = (name: string, meaning: string): Value =>
       fields[name] ??
       this.#file.cursor.fail(`an operation without ${name}`, `write ${meaning} as ${name}`, record.at);
-    const client = nameOfKey(fields.client ?? this.#fail("an operation without client", CLIENT_HINT, record));
+    const client = historyNameOfKey(
+      fields.client ?? this.#fail("an operation without client", CLIENT_HINT, record),
+    );
     const method = this.#methodOf(record, need("method", "what was called"));
     need("invoked", "the time of the call");
     const invoked = times[0] ?? this.#refuseTime(record, "invoked", fields);
@@ -145,7 +151,7 @@ class OperationReading {
   }
 
   #refuseTime(record: HistoryFileRecord, field: string, fields: RecordFields): never {
-    return this.#fail(`${canonicalText(fields[field]!)} is no time`, TIME_HINT, record, field);
+    return this.#fail(`${canonicalText(fields[field]!)} is no time`, TIMESTAMP_FORMAT_HINT, record, field);
   }
 
   /** Refuses fields that would change the history if they were ignored: a misspelt one, or one that reports a failure. */
@@ -160,7 +166,7 @@ class OperationReading {
     }
   }
 
-  #methodOf(record: HistoryFileRecord, name: Value): RecordedMethod {
+  #methodOf(record: HistoryFileRecord, name: Value): RecordedMethodDecoder {
     const { methods } = this.#recording;
     const method = typeof name === "string" ? methods.get(nameFromRecordedValue(name)) : undefined;
     if (method !== undefined) return method;
@@ -171,7 +177,7 @@ class OperationReading {
   #callOf(
     record: HistoryFileRecord,
     { args: given = [], key }: RecordFields,
-    { method, arity, argsOfList = (list) => list, takes }: RecordedMethod,
+    { method, arity, argsOfList = (list) => list, takes }: RecordedMethodDecoder,
   ): Omit<ClientCall, "client"> {
     if (!isList(given))
       return this.#fail(
@@ -195,10 +201,10 @@ class OperationReading {
     }
     return isArgument || key === undefined
       ? { method, args: taken }
-      : { method, args: taken, instance: nameOfKey(key) };
+      : { method, args: taken, instance: historyNameOfKey(key) };
   }
 
-  #resultOf(record: HistoryFileRecord, method: RecordedMethod, value: Value): Value {
+  #resultOf(record: HistoryFileRecord, method: RecordedMethodDecoder, value: Value): Value {
     const result = method.resultOf(value);
     if (result !== undefined) return result;
     const problem = `${canonicalText(value)} is not what ${method.method} returns`;

@@ -112,7 +112,7 @@ export class TextCursor {
 
   /** @throws HistoryFileError at the place `at` */
   fail(problem: string, hint: string, at: number): never {
-    const [line] = linesAt(this.text, [at]);
+    const [line] = lineNumbersAtOffsets(this.text, [at]);
     const column = at - (at === 0 ? -1 : this.text.lastIndexOf("\n", at - 1));
     throw new HistoryFileError({ file: this.file, line: line!, column }, problem, hint);
   }
@@ -126,7 +126,7 @@ function isOfNumber(code: number): boolean {
 }
 
 /** The lines, from 1, of places in a text. */
-export function linesAt(text: string, places: readonly number[]): number[] {
+export function lineNumbersAtOffsets(text: string, places: readonly number[]): number[] {
   const lines = new Array<number>(places.length);
   let line = 1;
   let start = 0;
@@ -146,7 +146,7 @@ export function linesAt(text: string, places: readonly number[]): number[] {
 
 function linesOutOfOrder(text: string, places: readonly number[]): number[] {
   const order = Array.from(places.keys()).sort((a, b) => places[a]! - places[b]!);
-  const sorted = linesAt(
+  const sorted = lineNumbersAtOffsets(
     text,
     order.map((i) => places[i]!),
   );

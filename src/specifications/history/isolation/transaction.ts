@@ -79,11 +79,11 @@ const shape: RecordedMethodFormat = {
 };
 
 /** How logs write transactions: `txn`, or what a log calls one that only reads or only writes. */
-export const transactionRecording: Recording = recordingOf("instance", {
+export const transactionLogFormat: Recording = recordingOf("instance", {
   txn: { shape, names: ["transaction", "read", "write", "append", "r", "w"] },
 });
 
-/** The transactions of a history that was read with `transactionRecording`, by invocation. */
+/** The transactions of a history that was read with `transactionLogFormat`, by invocation. */
 export function transactionsOf({ history, failed = [] }: RecordedHistory): Transaction[] {
   const transactions = history.map((operation): Transaction => {
     const { client, invoked } = operation;

@@ -3,13 +3,13 @@
 import { isList, type Value } from "../operations/value.ts";
 
 /** A number, text, truth value or null inside an answer; `undefined` where the answer has none. */
-export type ResultLeaf = Exclude<Value, object> | undefined;
+export type ResultLeafValue = Exclude<Value, object> | undefined;
 
 /** A leaf in which two answers differ. */
 export interface ResultLeafChange {
   readonly path: readonly string[];
-  readonly before: ResultLeaf;
-  readonly after: ResultLeaf;
+  readonly before: ResultLeafValue;
+  readonly after: ResultLeafValue;
 }
 
 type Parts = Readonly<Record<string, Value | undefined>>;
@@ -34,25 +34,28 @@ export function changedResultLeaves(before: Value, after: Value): ResultLeafChan
   return changes;
 }
 
-export function resultLeafAt(answer: Value, path: readonly string[]): ResultLeaf {
+export function resultLeafAt(answer: Value, path: readonly string[]): ResultLeafValue {
   return leafOf(path.reduce<Value | undefined>((part, name) => partsOf(part)[name], answer));
 }
 
 /** Whether a change arrives at `wanted`, or makes a text a longer beginning of it. */
-export function doesChangeReachValue({ before, after }: ResultLeafChange, wanted: ResultLeaf): boolean {
+export function doesChangeYieldWantedResult(
+  { before, after }: ResultLeafChange,
+  wanted: ResultLeafValue,
+): boolean {
   if (typeof after !== "string" || typeof wanted !== "string") return after === wanted;
   return after === wanted || (wanted.startsWith(after) && after.startsWith(String(before ?? "")));
 }
 
 /** Whether a change arrives at `wanted`, or brings a number closer to it. */
-export function doesChangeApproachValue(change: ResultLeafChange, wanted: ResultLeaf): boolean {
+export function doesChangeApproachWantedResult(change: ResultLeafChange, wanted: ResultLeafValue): boolean {
   const { before, after } = change;
   if (typeof before !== "number" || typeof after !== "number" || typeof wanted !== "number")
-    return doesChangeReachValue(change, wanted);
+    return doesChangeYieldWantedResult(change, wanted);
   return Math.abs(after - wanted) < Math.abs(before - wanted);
 }
 
-const leafOf = (value: Value | undefined): ResultLeaf =>
+const leafOf = (value: Value | undefined): ResultLeafValue =>
   typeof value === "object" && value !== null ? undefined : value;
 
 const NO_PARTS: Parts = Object.create(null);

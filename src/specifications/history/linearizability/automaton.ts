@@ -1,10 +1,10 @@
 /** Numbers the states of a sequential object and caches its transitions for the search. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { type Operation, resultOf } from "../operations/history.ts";
+import { type Operation, operationResultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { isSameValue, type Value, valueIdentityKey } from "../operations/value.ts";
-import { AutomatonTransitionCache, UNKNOWN_STEP } from "./step-table.ts";
+import { AutomatonTransitionCache, TRANSITION_NOT_CACHED } from "./step-table.ts";
 
 /** The answer of `SequentialObjectAutomaton.step` where the object would not give the recorded result. */
 export const ILLEGAL_STEP = -1;
@@ -56,7 +56,7 @@ export class SequentialObjectAutomaton<State> {
   /** The state after `operation` in `state`, or `ILLEGAL_STEP`. A pending operation is legal in every state. */
   step(state: number, operation: number): number {
     const known = this.#steps.get(state, this.#classOf[operation]!);
-    return known === UNKNOWN_STEP ? this.#computeStep(state, operation) : known;
+    return known === TRANSITION_NOT_CACHED ? this.#computeStep(state, operation) : known;
   }
 
   #computeStep(state: number, operation: number): number {
@@ -104,7 +104,7 @@ export class SequentialObjectAutomaton<State> {
     const classOf = new Int32Array(operations.length);
     for (let i = 0; i < operations.length; i++) {
       const operation = operations[i]!;
-      const result = resultOf(operation);
+      const result = operationResultOf(operation);
       const fresh = this.#results.length;
       const isAlone = result !== undefined && classes.size >= MAX_SHARED_CLASSES;
       classOf[i] = isAlone ? fresh : getOrCreate(classes, textOf(operation, result), () => fresh);

@@ -2,11 +2,11 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { type Value, valueIdentityKey } from "../operations/value.ts";
-import { changedResultLeaves, doesChangeReachValue, resultLeafAt } from "./answer-changes.ts";
+import { changedResultLeaves, doesChangeYieldWantedResult, resultLeafAt } from "./answer-changes.ts";
 import type { PartialLinearization } from "./draft-order.ts";
 
 /** A step that may be at fault. */
-export interface SuspectStep {
+export interface SuspectLinearizationStep {
   readonly index: number;
   /** The complete operation that undid what the step did, if the step should have come after it. */
   readonly overwriter?: number;
@@ -18,16 +18,16 @@ export interface SuspectStep {
  * needed elsewhere.
  * @param enough how many steps that changed a wrong leaf end the look back
  */
-export function suspectStepsOf<State>(
+export function suspectLinearizationSteps<State>(
   draft: PartialLinearization<State>,
   stuck: number,
   enough: number,
-): SuspectStep[] {
+): SuspectLinearizationStep[] {
   const recorded = draft.resultOf(stuck);
   const { wrong, length } = closestAnswer(draft, stuck);
-  const early: SuspectStep[] = [];
-  const changing: SuspectStep[] = [];
-  const others: SuspectStep[] = [];
+  const early: SuspectLinearizationStep[] = [];
+  const changing: SuspectLinearizationStep[] = [];
+  const others: SuspectLinearizationStep[] = [];
   let overwriter: number | undefined;
   for (let index = draft.steps.length - 1; index >= 0 && early.length + changing.length < enough; index--) {
     const { operation, states } = draft.steps[index]!;
@@ -37,7 +37,7 @@ export function suspectStepsOf<State>(
       draft.answerOf(stuck, states.after),
     );
     const telling = index < length ? changes.filter(({ path }) => wrong.has(path.join())) : [];
-    if (telling.some((change) => doesChangeReachValue(change, resultLeafAt(recorded, change.path)))) {
+    if (telling.some((change) => doesChangeYieldWantedResult(change, resultLeafAt(recorded, change.path)))) {
       early.push(overwriter === undefined ? { index } : { index, overwriter });
     } else if (telling.length > 0) {
       changing.push({ index });
@@ -46,16 +46,17 @@ export function suspectStepsOf<State>(
       others.push({ index });
     }
   }
-  const isPending = ({ index }: SuspectStep): boolean => draft.isPending(draft.steps[index]!.operation);
+  const isPending = ({ index }: SuspectLinearizationStep): boolean =>
+    draft.isPending(draft.steps[index]!.operation);
   return interleave([[...early, ...changing.filter(isPending)], changing, others]);
 }
 
-interface Blame extends SuspectStep {
+interface Blame extends SuspectLinearizationStep {
   readonly slot: number;
 }
 
 /** The blames of a search. One counts while its operation would stand in the same slot again, or before its overwriter. */
-export class BlamedPlacements<State> {
+export class BlamedLinearizationPositions<State> {
   readonly #draft: PartialLinearization<State>;
   /** Equal pending calls share a list, since one would do just what the other did. */
   readonly #byOperation: readonly Blame[][];
@@ -77,7 +78,7 @@ export class BlamedPlacements<State> {
     return this.#byOperation[operation]!.filter(counts).length;
   }
 
-  add(suspect: SuspectStep): void {
+  add(suspect: SuspectLinearizationStep): void {
     const { operation, slot } = this.#draft.steps[suspect.index]!;
     this.#byOperation[operation]!.push({ ...suspect, slot });
     this.#newlyBlamed.push(operation);
@@ -112,7 +113,7 @@ function closestAnswer<State>(
 }
 
 /** The first of each list, then the second of each, and so on. */
-function interleave(lists: readonly (readonly SuspectStep[])[]): SuspectStep[] {
+function interleave(lists: readonly (readonly SuspectLinearizationStep[])[]): SuspectLinearizationStep[] {
   const longest = Math.max(...lists.map(({ length }) => length));
   return [
     ...new Set(Array.from({ length: longest }, (_, i) => lists.flatMap((list) => list[i] ?? [])).flat()),

@@ -2,7 +2,7 @@ import { growWords } from "../../../search/explore/steps/words.ts";
 
 /** Records by hash: records 0, 1, 2… are added in order, and those of a hash are walked, newest first. A
  *  walk may also meet records of other hashes. */
-export class BucketIndex {
+export class HashBucketIndex {
   #heads = new Int32Array(1024).fill(END_OF_HASH_BUCKET);
   #next = new Int32Array(1024);
   #hashes = new Int32Array(1024);

@@ -3,7 +3,7 @@
 import { linearizeByMonitor } from "../monitors/monitor.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { objectTraitsOf } from "../operations/traits.ts";
+import { sequentialObjectTraitsOf } from "../operations/traits.ts";
 import { findLinearization, type LinearizationOutcome, type LinearizeLimits } from "./search.ts";
 
 /** How long a collection is searched before its monitor decides. A search explains a violation better. */
@@ -15,7 +15,7 @@ export function linearizeCollection<State>(
   object: SequentialObject<State>,
   limits: LinearizeLimits,
 ): LinearizationOutcome | undefined {
-  const { collection } = objectTraitsOf(object);
+  const { collection } = sequentialObjectTraitsOf(object);
   if (collection === undefined) return undefined;
   const isShort = operations.length <= BRIEF_CONFIGURATIONS;
   const brief = isShort

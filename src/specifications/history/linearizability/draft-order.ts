@@ -1,6 +1,6 @@
 /** A partial linearization that a search extends step by step, and may cut back by any number of steps. */
 
-import { type CompleteOperation, type Operation, resultOf } from "../operations/history.ts";
+import { type CompleteOperation, type Operation, operationResultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { isSameValue, type Value } from "../operations/value.ts";
 import { CallReturnLinkedList, COMPLETE_CALLS_LIST_HEAD, RETURN_EVENT_MARKER } from "./event-list.ts";
@@ -95,7 +95,12 @@ export class PartialLinearization<State> {
   outcomeOf(operation: number, state: State): { readonly after: State; readonly answer: Value } | undefined {
     const call = this.operations[operation]!;
     try {
-      const [after, answer = null] = this.#object.apply(state, call.method, call.args, resultOf(call));
+      const [after, answer = null] = this.#object.apply(
+        state,
+        call.method,
+        call.args,
+        operationResultOf(call),
+      );
       return { after, answer };
     } catch {
       return undefined;

@@ -1,9 +1,9 @@
 /** Explains a linearizability violation by the shortest prefix of the history that fails. */
 
 import { linearizeByMonitor } from "../monitors/monitor.ts";
-import { type History, type Operation, resultOf } from "../operations/history.ts";
+import { type History, type Operation, operationResultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { objectTraitsOf } from "../operations/traits.ts";
+import { sequentialObjectTraitsOf } from "../operations/traits.ts";
 import type { Value } from "../operations/value.ts";
 import { briefLinearizeLimits, linearizeCollection } from "./collections.ts";
 import { defaultLinearizeLimits, type Linearizability } from "./linearize.ts";
@@ -88,7 +88,7 @@ function furthestOrders<State>(
     );
     return { orders: deadEnds.longestFirst(), stuck: returningAt(deadEnds.position), isCut: kind === "cut" };
   };
-  const { collection } = objectTraitsOf(object);
+  const { collection } = sequentialObjectTraitsOf(object);
   if (collection === undefined) return searchWithin(limits);
   const brief = searchWithin(briefLinearizeLimits(limits));
   if (!brief.isCut) return brief;
@@ -195,7 +195,12 @@ function attempt<State>(
   let state = object.initial;
   const take = (index: number) => {
     const operation = operations[index]!;
-    const [after, result = null] = object.apply(state, operation.method, operation.args, resultOf(operation));
+    const [after, result = null] = object.apply(
+      state,
+      operation.method,
+      operation.args,
+      operationResultOf(operation),
+    );
     return [after, result] as const;
   };
   const steps = order.map((index) => {

@@ -11,8 +11,8 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Operation } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
-import { changedResultLeaves, doesChangeApproachValue, resultLeafAt } from "./answer-changes.ts";
-import { BlamedPlacements, suspectStepsOf } from "./blame.ts";
+import { changedResultLeaves, doesChangeApproachWantedResult, resultLeafAt } from "./answer-changes.ts";
+import { BlamedLinearizationPositions, suspectLinearizationSteps } from "./blame.ts";
 import { PartialLinearization } from "./draft-order.ts";
 import { murmurFinalize } from "./linearized-set.ts";
 import {
@@ -22,14 +22,14 @@ import {
   type LinearizeLimits,
 } from "./search.ts";
 import {
-  classifyEffectObservation,
-  combineEffectObservations,
-  type EffectObservation,
-  ObservingCallIndex,
+  type CallEffectEvidence,
+  classifyCallEffectEvidence,
+  combineCallEffectEvidence,
+  ReadCallsByValueIndex,
 } from "./witnesses.ts";
 
 /** The search takes the cheapest step. Each blame makes an operation dearer in that slot of the order. */
-const COSTS: { readonly [Said in EffectObservation]: number } = {
+const COSTS: { readonly [Said in CallEffectEvidence]: number } = {
   confirmed: 0,
   unseen: 2,
   overwritten: 3,
@@ -63,9 +63,9 @@ interface Choice<State> {
 
 class GuidedSearch<State> {
   readonly #draft: PartialLinearization<State>;
-  readonly #witnesses: ObservingCallIndex;
+  readonly #witnesses: ReadCallsByValueIndex;
   readonly #limits: LinearizeLimits;
-  readonly #blames: BlamedPlacements<State>;
+  readonly #blames: BlamedLinearizationPositions<State>;
   /** Whether complete operations are weighed too. That costs time, so it begins when one of them is blamed. */
   #isCareful = false;
   #configurations = 0;
@@ -82,8 +82,8 @@ class GuidedSearch<State> {
 
   constructor(operations: readonly Operation[], object: SequentialObject<State>, limits: LinearizeLimits) {
     this.#draft = new PartialLinearization(operations, object);
-    this.#witnesses = new ObservingCallIndex(operations);
-    this.#blames = new BlamedPlacements(this.#draft);
+    this.#witnesses = new ReadCallsByValueIndex(operations);
+    this.#blames = new BlamedLinearizationPositions(this.#draft);
     this.#limits = limits;
   }
 
@@ -185,16 +185,16 @@ class GuidedSearch<State> {
     const draft = this.#draft;
     return this.#enabled.some((operation) =>
       changedResultLeaves(this.#answerOf(operation), draft.answerOf(operation, after)).some((change) =>
-        doesChangeApproachValue(change, resultLeafAt(draft.resultOf(operation), change.path)),
+        doesChangeApproachWantedResult(change, resultLeafAt(draft.resultOf(operation), change.path)),
       ),
     );
   }
 
   #costOf(operation: number, after: State): number {
     const draft = this.#draft;
-    const said: EffectObservation[] = [];
+    const said: CallEffectEvidence[] = [];
     for (const witness of this.#witnesses.of(operation, this.#wall, (other) => !draft.has(other))) {
-      const testimony = classifyEffectObservation({
+      const testimony = classifyCallEffectEvidence({
         recorded: draft.resultOf(witness),
         before: this.#answerOf(witness),
         after: draft.answerOf(witness, after),
@@ -204,7 +204,7 @@ class GuidedSearch<State> {
       said.push(testimony);
       if (testimony === "contradicted") break;
     }
-    return COSTS[combineEffectObservations(said)] + COST_OF_BLAME * this.#blames.countOf(operation);
+    return COSTS[combineCallEffectEvidence(said)] + COST_OF_BLAME * this.#blames.countOf(operation);
   }
 
   #answerOf(operation: number): Value {
@@ -222,7 +222,7 @@ class GuidedSearch<State> {
       draft.cutBackTo(this.#blames.dropNew());
       return;
     }
-    const suspects = suspectStepsOf(draft, this.#enabled[0]!, this.#width);
+    const suspects = suspectLinearizationSteps(draft, this.#enabled[0]!, this.#width);
     const chance = (murmurFinalize(this.#configurations + this.#setbacks) >>> 0) / 2 ** 32;
     const blamed = suspects[Math.floor(chance ** 3 * Math.min(suspects.length, this.#setbacks))];
     if (blamed === undefined) return;

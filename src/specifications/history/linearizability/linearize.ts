@@ -13,7 +13,7 @@ import { type History, operationEndPosition, requireWellFormedHistory } from "..
 import type { UnwrittenValueRead } from "../operations/origins.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { linearizeSubhistory } from "./decide-part.ts";
-import { type IndependentHistory, independentSubhistories } from "./parts.ts";
+import { type IndependentSubhistory, independentSubhistories } from "./parts.ts";
 import { whyNotLinearization } from "./replay.ts";
 import type { LinearizeLimit, LinearizeLimits } from "./search.ts";
 
@@ -28,7 +28,7 @@ export type Linearizability = (
   | {
       readonly kind: "not-linearizable";
       /** A part of the object whose operations alone cannot be linearized. */
-      readonly part: IndependentHistory;
+      readonly part: IndependentSubhistory;
       /** All returns of the part before this position can be linearized. */
       readonly furthest: number;
       /** Set if the cause is that the operation which returns there shows a value that nobody wrote. */

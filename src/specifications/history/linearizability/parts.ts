@@ -5,7 +5,7 @@ import type { SequentialObject } from "../operations/sequential-object.ts";
 import { compareCompleteCallsFirst } from "./search.ts";
 
 /** The operations of a history on a part of the object that shares nothing with the rest. */
-export interface IndependentHistory {
+export interface IndependentSubhistory {
   /** The instance, if the history has several, and what the object calls the part. Empty if there is one
    *  part. */
   readonly name: string;
@@ -18,7 +18,7 @@ export interface IndependentHistory {
 export function independentSubhistories(
   history: History,
   object: SequentialObject<unknown>,
-): IndependentHistory[] {
+): IndependentSubhistory[] {
   const parts = new Map<string, number[]>();
   for (let index = 0; index < history.length; index++) {
     const name = subhistoryNameOf(history[index]!, object);

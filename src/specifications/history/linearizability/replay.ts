@@ -1,6 +1,6 @@
 /** Validates a claimed linearization by replaying it on the sequential object. */
 
-import { type History, resultOf } from "../operations/history.ts";
+import { type History, operationResultOf } from "../operations/history.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isSameValue } from "../operations/value.ts";
 import { subhistoryNameOf } from "./parts.ts";
@@ -47,7 +47,12 @@ function wrongResult(
     const operation = history[index]!;
     const part = subhistoryNameOf(operation, object);
     const state = states.has(part) ? states.get(part) : object.initial;
-    const [after, result = null] = object.apply(state, operation.method, operation.args, resultOf(operation));
+    const [after, result = null] = object.apply(
+      state,
+      operation.method,
+      operation.args,
+      operationResultOf(operation),
+    );
     if (operation.kind === "complete" && !isSameValue(result, operation.result)) {
       return `operation ${index} returned ${canonicalText(operation.result)}, but would return ${canonicalText(result)}`;
     }

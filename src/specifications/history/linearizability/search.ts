@@ -4,7 +4,7 @@ import type { CompleteOperation, Operation } from "../operations/history.ts";
 import type { AppendOnlyPruning, SequentialObject } from "../operations/sequential-object.ts";
 import { ILLEGAL_STEP, SequentialObjectAutomaton } from "./automaton.ts";
 import { CallReturnLinkedList, COMPLETE_CALLS_LIST_HEAD, RETURN_EVENT_MARKER } from "./event-list.ts";
-import { LinearizedSet } from "./linearized-set.ts";
+import { LinearizedOperationSet } from "./linearized-set.ts";
 import { VisitedConfigurations } from "./visited-configurations.ts";
 
 /** How often it is asked whether to go on. */
@@ -81,7 +81,7 @@ class Search<State> {
   readonly #observer: DeadEndObserver<State> | undefined;
   readonly #automaton: SequentialObjectAutomaton<State>;
   readonly #events: CallReturnLinkedList;
-  readonly #linearized: LinearizedSet;
+  readonly #linearized: LinearizedOperationSet;
   readonly #visited = new VisitedConfigurations();
   readonly #completeCount: number;
   readonly #isReadOnly: Uint8Array;
@@ -117,7 +117,7 @@ class Search<State> {
     this.#automaton = new SequentialObjectAutomaton(object, operations);
     this.#events = new CallReturnLinkedList(operations);
     this.#completeCount = operations.filter((operation) => operation.kind === "complete").length;
-    this.#linearized = new LinearizedSet(this.#completeCount, count - this.#completeCount);
+    this.#linearized = new LinearizedOperationSet(this.#completeCount, count - this.#completeCount);
     this.#isReadOnly = new Uint8Array(
       operations.map((operation) => (object.isReadOnly?.(operation) ? 1 : 0)),
     );

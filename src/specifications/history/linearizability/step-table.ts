@@ -3,7 +3,7 @@
 import { murmurFinalize } from "./linearized-set.ts";
 
 /** The answer of `AutomatonTransitionCache.get` for a step that is not in the table. */
-export const UNKNOWN_STEP = -2;
+export const TRANSITION_NOT_CACHED = -2;
 
 /** Steps of an automaton that are known: the state after an operation of a class. Open addressing, at most
  *  half full. */
@@ -19,7 +19,7 @@ export class AutomatonTransitionCache {
 
   get(state: number, operationClass: number): number {
     const at = this.#slotOf(state, operationClass);
-    return this.#slots[at] === state ? this.#slots[at + 2]! : UNKNOWN_STEP;
+    return this.#slots[at] === state ? this.#slots[at + 2]! : TRANSITION_NOT_CACHED;
   }
 
   /** Adds a step that is not in the table. */

@@ -1,8 +1,8 @@
 /** The visited set that prunes the linearizability search. */
 
 import { growWords } from "../../../search/explore/steps/words.ts";
-import { BucketIndex, END_OF_HASH_BUCKET } from "./bucket-index.ts";
-import { type LinearizedSet, murmurFinalize } from "./linearized-set.ts";
+import { END_OF_HASH_BUCKET, HashBucketIndex } from "./bucket-index.ts";
+import { type LinearizedOperationSet, murmurFinalize } from "./linearized-set.ts";
 
 /** How many earlier configurations a new one is compared with to see whether one of them is at least as
  *  good. */
@@ -15,9 +15,9 @@ export const stateHashMultiplier = 0x9e3779b1;
  *  in full, so a coincidence of hashes does no harm. */
 export class VisitedConfigurations {
   size = 0;
-  readonly #byAll = new BucketIndex();
+  readonly #byAll = new HashBucketIndex();
   /** By state and complete operations alone; used only if some operation is pending. */
-  readonly #byComplete = new BucketIndex();
+  readonly #byComplete = new HashBucketIndex();
   #records = new Int32Array(1 << 14);
   #used = 0;
   #offsets = new Int32Array(1024);
@@ -30,7 +30,7 @@ export class VisitedConfigurations {
   /** Adds a configuration unless it was met before, or one that differs only in having used fewer of the
    *  pending operations: what can be completed from there can be completed from here. Says whether it was
    *  added. */
-  add(linearized: LinearizedSet, state: number): boolean {
+  add(linearized: LinearizedOperationSet, state: number): boolean {
     const hashByComplete = murmurFinalize(linearized.completeHash ^ Math.imul(state, stateHashMultiplier));
     const hash = murmurFinalize(hashByComplete ^ linearized.pendingHash);
     for (
@@ -56,7 +56,7 @@ export class VisitedConfigurations {
 
   /** Whether `record` has the same state and complete operations, and no pending operation that
    *  `linearized` lacks. */
-  #covers(record: number, linearized: LinearizedSet, state: number): boolean {
+  #covers(record: number, linearized: LinearizedOperationSet, state: number): boolean {
     const records = this.#records;
     const { low, high, completeWords, pendingWords } = linearized;
     let at = this.#offsets[record]!;
@@ -71,7 +71,7 @@ export class VisitedConfigurations {
     return true;
   }
 
-  #append(linearized: LinearizedSet, state: number): void {
+  #append(linearized: LinearizedOperationSet, state: number): void {
     const { low, high, completeWords, pendingWords } = linearized;
     const length = 3 + (high - low + 1) + pendingWords.length;
     if (this.#used + length > this.#records.length)

@@ -5,7 +5,7 @@ import type { CompleteOperation, Operation } from "../operations/history.ts";
 import { isList, type Value } from "../operations/value.ts";
 import {
   changedResultLeaves,
-  doesChangeReachValue,
+  doesChangeYieldWantedResult,
   type ResultLeafChange,
   resultLeafAt,
 } from "./answer-changes.ts";
@@ -14,7 +14,7 @@ import {
 const WITNESSES_OF_A_WORD = 3;
 
 /** An index of the complete operations that answer something, by the words that they mention. */
-export class ObservingCallIndex {
+export class ReadCallsByValueIndex {
   readonly #operations: readonly Operation[];
   /** By the numbers and texts in the arguments of all calls. Each list is in the order of returns. */
   readonly #byWord = new Map<string, number[]>();
@@ -85,7 +85,7 @@ function forEachWord(value: Value, visit: (word: string) => void): void {
  * - `misplaced`: it shows a part, such as the value but not the revision.
  * - `contradicted`: it shows something that the call destroys.
  */
-export type EffectObservation = "confirmed" | "unseen" | "overwritten" | "misplaced" | "contradicted";
+export type CallEffectEvidence = "confirmed" | "unseen" | "overwritten" | "misplaced" | "contradicted";
 
 /** What a witness answered, and what it would answer around the call in question. */
 interface Answers {
@@ -96,11 +96,18 @@ interface Answers {
   readonly earlier: () => Value;
 }
 
-export function classifyEffectObservation({ recorded, before, after, earlier }: Answers): EffectObservation {
+export function classifyCallEffectEvidence({
+  recorded,
+  before,
+  after,
+  earlier,
+}: Answers): CallEffectEvidence {
   const changes = changedResultLeaves(before, after);
   if (changes.some((change) => change.before === resultLeafAt(recorded, change.path))) return "contradicted";
   const telling = changes.filter((change) => !isCounter(change, earlier));
-  const shown = telling.filter((change) => doesChangeReachValue(change, resultLeafAt(recorded, change.path)));
+  const shown = telling.filter((change) =>
+    doesChangeYieldWantedResult(change, resultLeafAt(recorded, change.path)),
+  );
   if (shown.length === telling.length) return shown.length > 0 ? "confirmed" : "unseen";
   return shown.length > 0 ? "misplaced" : "overwritten";
 }
@@ -112,7 +119,7 @@ function isCounter({ path, before, after }: ResultLeafChange, earlier: () => Val
 }
 
 /** What witnesses say together, in the order of their returns. A call that is overwritten before it is shown comes too early. */
-export function combineEffectObservations(testimonies: readonly EffectObservation[]): EffectObservation {
+export function combineCallEffectEvidence(testimonies: readonly CallEffectEvidence[]): CallEffectEvidence {
   if (testimonies.includes("contradicted")) return "contradicted";
   const first = testimonies.find((testimony) => testimony !== "unseen") ?? "unseen";
   const isShown = testimonies.includes("confirmed") || testimonies.includes("misplaced");

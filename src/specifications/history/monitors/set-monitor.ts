@@ -6,7 +6,7 @@ import { orderTransactions } from "../isolation/order-transactions.ts";
 import { type Transaction, valueKey } from "../isolation/transaction.ts";
 import { INITIAL_VERSION, type KeyVersions, type VersionRead } from "../isolation/versions.ts";
 import { loggedSetMembers } from "../objects/value-set.ts";
-import { type Operation, resultOf } from "../operations/history.ts";
+import { type Operation, operationResultOf } from "../operations/history.ts";
 import type { Value } from "../operations/value.ts";
 import type { LinearizationMonitorResult } from "./stays.ts";
 
@@ -71,7 +71,7 @@ function membersIn(
   for (const index of [...operations.keys()].sort((a, b) => times[a]!.invoked - times[b]!.invoked)) {
     const operation = operations[index]!;
     const { method, args } = operation;
-    const result = resultOf(operation);
+    const result = operationResultOf(operation);
     if (method === "add" || method === "remove") {
       if ((result ?? null) !== null) return "none";
       const member = memberOf(args[0] ?? null);

@@ -16,7 +16,7 @@ interface Accounts {
 
 /** Accounts between which money is moved: transfer, and read, which answers all balances. Where it is not given what they begin
  *  with, that is what the first read says: its answer then has to be an argument too, which `copyReadResultsToArguments` adds. */
-export function bankObject(initial?: Value): SequentialObject<Accounts> {
+export function sequentialBankObject(initial?: Value): SequentialObject<Accounts> {
   const known = initial === undefined ? undefined : balancesOf(initial);
   if (initial !== undefined && known === undefined)
     throw new RangeError('a bank begins with its balances, such as {"a": 10, "b": 0} or [10, 0]');
@@ -69,7 +69,7 @@ export function balancesOf(value: Value): Value | undefined {
   return Object.fromEntries(entries.filter(([, balance]) => balance !== 0));
 }
 
-export function isTransfer(value: Value): boolean {
+export function isBankTransfer(value: Value): boolean {
   if (typeof value !== "object" || value === null || isList(value)) return false;
   const { from, to, amount } = value;
   return from !== undefined && to !== undefined && amount !== undefined && isInteger(amount);

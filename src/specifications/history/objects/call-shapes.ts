@@ -2,7 +2,7 @@
 
 import { type RecordedMethodFormat, shapes } from "../operations/recording.ts";
 import { isSameValue, type Value } from "../operations/value.ts";
-import { balancesOf, isTransfer } from "./bank.ts";
+import { balancesOf, isBankTransfer } from "./bank.ts";
 import { isInteger } from "./counter.ts";
 import { microOperationsOf, withoutReadResults } from "./list-append.ts";
 import { canonicalSet, loggedSetMembers } from "./value-set.ts";
@@ -76,7 +76,7 @@ export const transactionCallFormat: RecordedMethodFormat = {
 };
 
 export const transferCallFormat = one(
-  (value) => (isTransfer(value) ? [value] : undefined),
+  (value) => (isBankTransfer(value) ? [value] : undefined),
   '{"from": account, "to": account, "amount": number}',
 );
 

@@ -7,7 +7,7 @@ import { canonicalText, type Value } from "../operations/value.ts";
 type Integer = number | bigint;
 
 /** A whole number of any size to which others are added. */
-export function counterObject(initial: Value = 0): SequentialObject<Integer> {
+export function sequentialCounterObject(initial: Value = 0): SequentialObject<Integer> {
   if (!isInteger(initial)) throw new RangeError("a counter begins with a whole number");
   return {
     initial,

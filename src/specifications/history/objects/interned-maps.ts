@@ -4,7 +4,7 @@ import { growWords } from "../../../search/explore/steps/words.ts";
 import { canonicalText, type Value } from "../operations/value.ts";
 
 /** Numbers from 1 for values, in the order in which they are met. */
-export class ValueNumbers {
+export class ValueNumbering {
   readonly #values: Value[] = [];
   readonly #numberOf = new Map<string, number>();
 

@@ -1,7 +1,7 @@
 /** The sequential specification of a key-value store. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { type ValueOrigins, withObjectTraits } from "../operations/traits.ts";
+import { type ValueOriginTrait, withSequentialObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isList, isSameValue, type Value, valueIdentityKey } from "../operations/value.ts";
 
 /** The keys, as canonical text and sorted, with values other than the absent one. */
@@ -68,7 +68,7 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
       },
     },
   };
-  const origins: ValueOrigins = {
+  const origins: ValueOriginTrait = {
     initial: [absent],
     brings({ method, args }) {
       if (method === "append") return undefined;
@@ -77,7 +77,7 @@ export function keyValueStore(absent: Value = null): SequentialObject<Entries> {
     shows: ({ method, args, result }) =>
       method === "get" ? [result] : method === "cas" && result === true ? [args[1]!] : [],
   };
-  return withObjectTraits(object, { origins });
+  return withSequentialObjectTraits(object, { origins });
 }
 
 function textOf(entries: Entries, textOfValue: (value: Value) => string): string {

@@ -2,19 +2,19 @@
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
+import { type InternedMap, InternedMaps, ValueNumbering } from "./interned-maps.ts";
 
 /** A part of a transaction: reads of a key have as value what they answer. */
 type MicroOperation = readonly [f: "r" | "w" | "append", key: Value, value: Value];
 
 /** Lists and registers by key, which transactions read, write and append to as a whole, as Elle has them. A key that is not there
  *  reads as null, as does an empty list. */
-export function listAppendObject(initial: Value = {}): SequentialObject<InternedMap> {
+export function sequentialListAppendObject(initial: Value = {}): SequentialObject<InternedMap> {
   if (typeof initial !== "object" || initial === null || isList(initial))
     throw new RangeError('the lists begin with an object of them, such as {"x": [1]}');
   const maps = new InternedMaps();
-  const keys = new ValueNumbers();
-  const values = new ValueNumbers();
+  const keys = new ValueNumbering();
+  const values = new ValueNumbering();
   const read = (state: InternedMap, key: Value): Value => {
     const number = maps.get(state, keys.numberOf(key));
     return number === 0 ? null : values.valueOf(number);

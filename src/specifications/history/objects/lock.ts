@@ -7,7 +7,7 @@ import type { Value } from "../operations/value.ts";
  * A mutual-exclusion lock. Its acquire and release return whether they succeeded. Any client may release it, since a
  * client may go on under another name after a crash.
  */
-export function lockObject(isHeld: Value = false): SequentialObject<boolean> {
+export function sequentialLockObject(isHeld: Value = false): SequentialObject<boolean> {
   if (typeof isHeld !== "boolean") throw new RangeError("a lock begins with true, which is held, or false");
   return {
     initial: isHeld,

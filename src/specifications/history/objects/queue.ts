@@ -1,9 +1,9 @@
 /** The sequential specification of a FIFO queue. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { withObjectTraits } from "../operations/traits.ts";
+import { withSequentialObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
+import { type InternedMap, InternedMaps, ValueNumbering } from "./interned-maps.ts";
 
 /** The items by position, from the first that is left to the last. */
 interface Queued {
@@ -13,10 +13,10 @@ interface Queued {
 }
 
 /** A queue, first in, first out: enqueue, and dequeue, which answers null where there is nothing. */
-export function queueObject(initial: Value = []): SequentialObject<Queued> {
+export function sequentialQueueObject(initial: Value = []): SequentialObject<Queued> {
   if (!isList(initial)) throw new RangeError("a queue begins with a list of its items, the first one first");
   const maps = new InternedMaps();
-  const numbers = new ValueNumbers();
+  const numbers = new ValueNumbering();
   const enqueued = ({ items, first, end }: Queued, item: Value): Queued => ({
     items: maps.with(items, end, numbers.numberOf(item)),
     first,
@@ -37,5 +37,5 @@ export function queueObject(initial: Value = []): SequentialObject<Queued> {
     key: ({ items, first, end }) => `${items} ${first} ${end}`,
     describe: ({ items }) => canonicalText(maps.entries(items).map(([, number]) => numbers.valueOf(number))),
   };
-  return withObjectTraits(object, { collection: { kind: "queue", initial } });
+  return withSequentialObjectTraits(object, { collection: { kind: "queue", initial } });
 }

@@ -1,11 +1,11 @@
 /** The sequential specification of a compare-and-set register. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { type ValueOrigins, withObjectTraits } from "../operations/traits.ts";
+import { type ValueOriginTrait, withSequentialObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isSameValue, type Value } from "../operations/value.ts";
 
 /** A register: read, write and compare-and-set, which says whether it wrote. */
-export function registerObject(initial: Value = null): SequentialObject<Value> {
+export function sequentialRegisterObject(initial: Value = null): SequentialObject<Value> {
   const object: SequentialObject<Value> = {
     initial,
     apply(value, method, args) {
@@ -22,11 +22,11 @@ export function registerObject(initial: Value = null): SequentialObject<Value> {
     isReadOnly: ({ method, ...operation }) =>
       method === "read" || (method === "cas" && operation.kind === "complete" && operation.result === false),
   };
-  const origins: ValueOrigins = {
+  const origins: ValueOriginTrait = {
     initial: [initial],
     brings: ({ method, args }) => (method === "read" ? [] : [args.at(-1)!]),
     shows: ({ method, args, result }) =>
       method === "read" ? [result] : method === "cas" && result === true ? [args[0]!] : [],
   };
-  return withObjectTraits(object, { origins });
+  return withSequentialObjectTraits(object, { origins });
 }

@@ -4,7 +4,7 @@ import type { History } from "../operations/history.ts";
 import { type Recording, recordingOf, shapes } from "../operations/recording.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
 import type { Value } from "../operations/value.ts";
-import { bankObject, copyReadResultsToArguments } from "./bank.ts";
+import { copyReadResultsToArguments, sequentialBankObject } from "./bank.ts";
 import {
   containsCallFormat,
   incrementCallFormat,
@@ -15,14 +15,14 @@ import {
   transactionCallFormat,
   transferCallFormat,
 } from "./call-shapes.ts";
-import { counterObject } from "./counter.ts";
+import { sequentialCounterObject } from "./counter.ts";
 import { keyValueStore } from "./key-value-store.ts";
-import { listAppendObject } from "./list-append.ts";
-import { lockObject } from "./lock.ts";
-import { queueObject } from "./queue.ts";
-import { registerObject } from "./register.ts";
-import { stackObject } from "./stack.ts";
-import { setObject } from "./value-set.ts";
+import { sequentialListAppendObject } from "./list-append.ts";
+import { sequentialLockObject } from "./lock.ts";
+import { sequentialQueueObject } from "./queue.ts";
+import { sequentialRegisterObject } from "./register.ts";
+import { sequentialStackObject } from "./stack.ts";
+import { sequentialSetObject } from "./value-set.ts";
 
 /** An object to compare recorded histories with. */
 export interface Specification {
@@ -53,8 +53,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "register",
     about: "a register with read, write and cas, at first null; with keys, a register for each key",
-    object: registerObject(),
-    startingAt: registerObject,
+    object: sequentialRegisterObject(),
+    startingAt: sequentialRegisterObject,
     recording: recordingOf("instance", {
       read: { shape: shapes.query },
       write: { shape: shapes.update },
@@ -77,8 +77,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "lock",
     about: "a lock with acquire and release, at first free",
-    object: lockObject(),
-    startingAt: lockObject,
+    object: sequentialLockObject(),
+    startingAt: sequentialLockObject,
     recording: recordingOf("instance", {
       acquire: { shape: lockAttemptCallFormat, names: ["lock"] },
       release: { shape: lockAttemptCallFormat, names: ["unlock"] },
@@ -87,8 +87,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "set",
     about: "a set with add, remove, contains and read, at first empty",
-    object: setObject(),
-    startingAt: setObject,
+    object: sequentialSetObject(),
+    startingAt: sequentialSetObject,
     recording: recordingOf("instance", {
       add: { shape: shapes.update, names: ["insert", "broadcast"] },
       remove: { shape: shapes.update, names: ["delete"] },
@@ -99,8 +99,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "queue",
     about: "a first-in, first-out queue with enqueue and dequeue, at first empty",
-    object: queueObject(),
-    startingAt: queueObject,
+    object: sequentialQueueObject(),
+    startingAt: sequentialQueueObject,
     recording: recordingOf("instance", {
       enqueue: { shape: shapes.update, names: ["enq", "offer", "send"] },
       dequeue: { shape: shapes.query, names: ["deq", "poll", "receive"] },
@@ -109,8 +109,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "counter",
     about: "a counter with add, subtract, increment, decrement and read, at first 0",
-    object: counterObject(),
-    startingAt: counterObject,
+    object: sequentialCounterObject(),
+    startingAt: sequentialCounterObject,
     recording: recordingOf("instance", {
       read: { shape: shapes.query },
       add: { shape: integerArgumentCallFormat },
@@ -122,8 +122,8 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "bank",
     about: "accounts with transfer and read, at first as the first read says",
-    object: bankObject(),
-    startingAt: bankObject,
+    object: sequentialBankObject(),
+    startingAt: sequentialBankObject,
     callsOf: copyReadResultsToArguments,
     recording: recordingOf("instance", {
       transfer: { shape: transferCallFormat },
@@ -133,15 +133,15 @@ export const builtInSpecifications: readonly Specification[] = [
   {
     name: "list-append",
     about: "transactions of reads, writes and appends, as Elle has them, at first without keys",
-    object: listAppendObject(),
-    startingAt: listAppendObject,
+    object: sequentialListAppendObject(),
+    startingAt: sequentialListAppendObject,
     recording: recordingOf("instance", { txn: { shape: transactionCallFormat } }),
   },
   {
     name: "stack",
     about: "a last-in, first-out stack with push and pop, at first empty",
-    object: stackObject(),
-    startingAt: stackObject,
+    object: sequentialStackObject(),
+    startingAt: sequentialStackObject,
     recording: recordingOf("instance", { push: { shape: shapes.update }, pop: { shape: shapes.query } }),
   },
 ];

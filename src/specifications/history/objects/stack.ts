@@ -2,14 +2,14 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { withObjectTraits } from "../operations/traits.ts";
+import { withSequentialObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
 
 /** The top item and the stack below it; `undefined` if it is empty. Equal stacks are one object. */
 type Stacked = { readonly item: Value; readonly below: Stacked; readonly key: number } | undefined;
 
 /** A stack, last in, first out: push, and pop, which answers null where there is nothing. */
-export function stackObject(initial: Value = []): SequentialObject<Stacked> {
+export function sequentialStackObject(initial: Value = []): SequentialObject<Stacked> {
   if (!isList(initial)) throw new RangeError("a stack begins with a list of its items, the top one last");
   const known = new Map<string, Stacked>();
   const key = (top: Stacked): number => top?.key ?? 0;
@@ -29,5 +29,5 @@ export function stackObject(initial: Value = []): SequentialObject<Stacked> {
       return `${canonicalText(items)} from the top`;
     },
   };
-  return withObjectTraits(object, { collection: { kind: "stack", initial } });
+  return withSequentialObjectTraits(object, { collection: { kind: "stack", initial } });
 }

@@ -1,16 +1,16 @@
 /** The sequential specification of a set, and the canonical form of set values. */
 
 import type { SequentialObject } from "../operations/sequential-object.ts";
-import { withObjectTraits } from "../operations/traits.ts";
+import { withSequentialObjectTraits } from "../operations/traits.ts";
 import { canonicalText, isList, type Value } from "../operations/value.ts";
-import { type InternedMap, InternedMaps, ValueNumbers } from "./interned-maps.ts";
+import { type InternedMap, InternedMaps, ValueNumbering } from "./interned-maps.ts";
 
 /** A set of values: add, remove, contains, and read, which answers all of them as `canonicalSet` has them. */
-export function setObject(initial: Value = []): SequentialObject<InternedMap> {
+export function sequentialSetObject(initial: Value = []): SequentialObject<InternedMap> {
   const members = loggedSetMembers(initial);
   if (members === undefined) throw new RangeError("a set begins with a list of its members");
   const sets = new InternedMaps();
-  const numbers = new ValueNumbers();
+  const numbers = new ValueNumbering();
   const read = (set: InternedMap): Value =>
     canonicalSet(sets.entries(set).map(([number]) => numbers.valueOf(number)));
   const object: SequentialObject<InternedMap> = {
@@ -32,7 +32,7 @@ export function setObject(initial: Value = []): SequentialObject<InternedMap> {
     describe: (set) => canonicalText(read(set)),
     isReadOnly: ({ method }) => method === "read" || method === "contains",
   };
-  return withObjectTraits(object, { collection: { kind: "set", initial: members } });
+  return withSequentialObjectTraits(object, { collection: { kind: "set", initial: members } });
 }
 
 /** A set as a value: its members in one order, and as often as they are given. */

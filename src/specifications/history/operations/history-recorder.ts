@@ -4,7 +4,7 @@ import type { History, Operation } from "./history.ts";
 import type { Value } from "./value.ts";
 
 /** A history that stands in a text. */
-export interface HistoryWithOffsets {
+export interface HistoryWithTextOffsets {
   readonly history: History;
   /** By position in the history, where that event begins in the text. */
   readonly offsets: readonly number[];

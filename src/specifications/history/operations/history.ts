@@ -41,7 +41,7 @@ export function operationEndPosition(operation: Operation): number {
 }
 
 /** The result of an operation; `undefined` if it is pending. */
-export function resultOf(operation: Operation): Value | undefined {
+export function operationResultOf(operation: Operation): Value | undefined {
   return operation.kind === "complete" ? operation.result : undefined;
 }
 

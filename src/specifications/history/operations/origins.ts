@@ -2,7 +2,7 @@
 
 import type { Operation } from "./history.ts";
 import type { SequentialObject } from "./sequential-object.ts";
-import { objectTraitsOf } from "./traits.ts";
+import { sequentialObjectTraitsOf } from "./traits.ts";
 import { canonicalText, type Value } from "./value.ts";
 
 /** An answer that no order of the calls can explain, since nothing has brought its value into the object by then. */
@@ -18,7 +18,7 @@ export function firstUnwrittenValueRead(
   operations: readonly Operation[],
   object: SequentialObject<unknown>,
 ): UnwrittenValueRead | undefined {
-  const { origins } = objectTraitsOf(object);
+  const { origins } = sequentialObjectTraitsOf(object);
   if (origins === undefined) return undefined;
   /** By value, when the first call that brings it was made. */
   const broughtAt = new Map<string | number, number>();

@@ -9,10 +9,10 @@ export interface Recording {
    *  objects. */
   readonly key: "argument" | "instance";
   /** By the name that logs use; a method may have several. */
-  readonly methods: ReadonlyMap<string, RecordedMethod>;
+  readonly methods: ReadonlyMap<string, RecordedMethodDecoder>;
 }
 
-export interface RecordedMethod {
+export interface RecordedMethodDecoder {
   readonly method: string;
   /** How many arguments the method has, without the key; any number if absent. */
   readonly arity?: number;
@@ -37,7 +37,7 @@ export interface RecordedMethod {
 }
 
 /** How a log records the arguments and the result of one method. */
-export type RecordedMethodFormat = Omit<RecordedMethod, "method">;
+export type RecordedMethodFormat = Omit<RecordedMethodDecoder, "method">;
 
 /** Takes nothing and returns a value. */
 const query: RecordedMethodFormat = {
@@ -97,13 +97,13 @@ export function recordingOf(
   >,
 ): Recording {
   const entries = Object.entries(methods).flatMap(([method, { shape, names = [] }]) =>
-    [method, ...names].map((name): [string, RecordedMethod] => [name, { method, ...shape }]),
+    [method, ...names].map((name): [string, RecordedMethodDecoder] => [name, { method, ...shape }]),
   );
   return { key, methods: new Map(entries) };
 }
 
 /** The name of a key or a client in a history. A text that reads like another value gets quotes. */
-export function nameOfKey(key: Value): string {
+export function historyNameOfKey(key: Value): string {
   return typeof key === "string" && !isJson(key) ? key : canonicalText(key);
 }
 

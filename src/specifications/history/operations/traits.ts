@@ -5,13 +5,13 @@ import type { SequentialObject } from "./sequential-object.ts";
 import type { Value } from "./value.ts";
 
 export interface SequentialObjectTraits {
-  readonly origins?: ValueOrigins;
+  readonly origins?: ValueOriginTrait;
   readonly collection?: CollectionTrait;
 }
 
 /** Where the values of an object come from, if each that a result shows is one that the object began with or that a call
  *  brought. Then a value that nobody brought is found at once. */
-export interface ValueOrigins {
+export interface ValueOriginTrait {
   /** What the object can show at first. */
   readonly initial: readonly Value[];
   /** The values that a call may bring; `undefined` where it makes others of them, so that nothing can be said. */
@@ -33,7 +33,7 @@ const known = new WeakMap<
 >();
 
 /** The object, with its traits. They are no field of it: whoever makes another object of a copy would have to change them too. */
-export function withObjectTraits<State>(
+export function withSequentialObjectTraits<State>(
   object: SequentialObject<State>,
   traits: SequentialObjectTraits,
 ): SequentialObject<State> {
@@ -41,7 +41,7 @@ export function withObjectTraits<State>(
   return object;
 }
 
-export function objectTraitsOf(object: SequentialObject<unknown>): SequentialObjectTraits {
+export function sequentialObjectTraitsOf(object: SequentialObject<unknown>): SequentialObjectTraits {
   const entry = known.get(object);
   return entry?.initial === object.initial && entry?.apply === object.apply ? entry.traits : {};
 }

@@ -4,7 +4,7 @@
  */
 
 import { runWithoutBuiltInGuards } from "../../../modelling/model/audit/built-ins/patch.ts";
-import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeCallHooks } from "../../../modelling/model/foreign-code.ts";
 import { HostError, type Input, type Json, type Prepared } from "../../nodes/hosts/host.ts";
 import { type BuiltProgram, ChildProcessHost } from "../../nodes/hosts/process/program-host.ts";
 import type { ServiceReply, ServiceRequest } from "../services/service.ts";
@@ -121,8 +121,8 @@ export class ClientHost {
       const reply = runWithoutBuiltInGuards(() =>
         this.#process.run([start, ...inputs] as unknown as Input[]),
       );
-      foreignCallHooks.onReturn();
-      foreignCallHooks.onCall(inputs.length);
+      foreignCodeCallHooks.onReturn();
+      foreignCodeCallHooks.onCall(inputs.length);
       return "failure" in reply ? reply : (reply.observed as unknown as ClientReplay);
     } catch (error) {
       if (!(error instanceof HostError)) throw error;

@@ -1,7 +1,7 @@
 /** Makes a service of a small object. Clients reach it by HTTP, or call its methods by name. */
 
 import { didYouMeanSuffix, requireOptions } from "../../../modelling/schema/arguments.ts";
-import { asJson } from "../../../modelling/schema/plain/json.ts";
+import { toPlainJsonValue } from "../../../modelling/schema/plain/json.ts";
 import { printJson } from "../../nodes/calls/print-json.ts";
 import type { Json } from "../../nodes/hosts/host.ts";
 import {
@@ -74,7 +74,7 @@ export function methodService<State extends object>(
     serve(state, { method, args }, now) {
       if (!Object.hasOwn(methods, method)) throw unknownMethodError(method, Object.keys(methods));
       const value = methods[method]!.call({ now }, state, ...(structuredClone(args) as never[]));
-      return { value: asJson(value ?? null, `the result of ${method}`) as Json };
+      return { value: toPlainJsonValue(value ?? null, `the result of ${method}`) as Json };
     },
   };
 }
@@ -128,7 +128,7 @@ function plainStateParts<State extends object>(
   if (typeof initial !== "object" || initial === null)
     throw new TypeError("the `initial` state of a service must be an object, such as { count: 0 }");
   return {
-    initial: asJson(initial, "initial"),
+    initial: toPlainJsonValue(initial, "initial"),
     view: (state) => state,
     parts: (state) =>
       Object.fromEntries(Object.entries(state).map(([name, value]) => [name, printJson(value)])),

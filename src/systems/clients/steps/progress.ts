@@ -1,7 +1,7 @@
 /** Decides whether calls can still end once faults stop. */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeCallHooks } from "../../../modelling/model/foreign-code.ts";
 import type { ClientStep, ClientStepGenerator } from "./client-steps.ts";
 import { type ClientSystemState, isCutOff, pendingCallOf, type ValueNumbers } from "./state.ts";
 
@@ -41,7 +41,7 @@ export class CallProgressSearch {
       }
       if (known.has(key) || visited.has(key)) continue;
       visited.add(key);
-      foreignCallHooks.onReturn();
+      foreignCodeCallHooks.onReturn();
       path.push({ key, next: this.#successorsOf(state, client) });
     }
     for (const key of visited) known.set(key, false);

@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { thrownText } from "../../../modelling/model/thrown.ts";
-import { asJson } from "../../../modelling/schema/plain/json.ts";
+import { toPlainJsonValue } from "../../../modelling/schema/plain/json.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { CLOCK_START_MILLISECONDS } from "../../nodes/hosts/epoch.ts";
 import { HostError } from "../../nodes/hosts/host.ts";
@@ -79,7 +79,7 @@ export class ServiceEffects {
       try {
         const reply = own.serve(copy, request, readClock);
         if (reply === undefined) return null;
-        const current = asJson(copy, `the state of ${name}`);
+        const current = toPlainJsonValue(copy, `the state of ${name}`);
         const after = changedTo(before, current, keepsEarlier && own.mayBeStale !== undefined);
         return { after, reply, readsClock, changesState: after !== before };
       } catch (error) {

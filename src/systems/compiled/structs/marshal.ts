@@ -5,13 +5,13 @@
 
 import { OutOfRange } from "../../../modelling/schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
-import { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
-import { NestedArrayPlace } from "../../../modelling/schema/types/rows.ts";
+import { MutableNestedArrayType } from "../../../modelling/schema/types/rows.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { EnumerationType, FlagType, SequenceType } from "../../../modelling/schema/types/values.ts";
-import { unwrapWide } from "../../../modelling/schema/types/wide.ts";
+import { unwrapInternedWideType } from "../../../modelling/schema/types/wide.ts";
 import { type CField, type CStruct, type CType, isCIntegerOrEnum } from "../debug/c-type.ts";
 import { loadBitField, markNonPaddingBits, storeBitField } from "./bit-fields.ts";
 import { bitmaskCodecOf } from "./bit-sets.ts";
@@ -41,7 +41,7 @@ export type CopyChangedStructFields = (
 ) => void;
 
 /** The fields of a struct that the schema may leave out, or `"any"`. */
-export type OmittedFields = readonly string[] | "any";
+export type OmittableStructFields = readonly string[] | "any";
 
 interface Pair {
   readonly path: string;
@@ -57,14 +57,14 @@ export class StructMarshaller {
   readonly warnings = new Set<string>();
   readonly #bound: unknown[] = [];
 
-  write(type: AnySchemaType, struct: CStruct, omitted: OmittedFields = []): WriteStruct {
+  write(type: AnySchemaType, struct: CStruct, omitted: OmittableStructFields = []): WriteStruct {
     const source = this.#pairs(type, struct, omitted)
       .map(({ name, ...pair }) => this.#write(pair, `p + ${pair.offset}`, `value.${name}`))
       .join("\n");
     return this.#evaluate(`(m, p, value) => { clear(m, p, ${struct.size}); ${source} }`);
   }
 
-  read(type: AnySchemaType, struct: CStruct, omitted: OmittedFields = []): ReadStruct {
+  read(type: AnySchemaType, struct: CStruct, omitted: OmittableStructFields = []): ReadStruct {
     const fields = this.#pairs(type, struct, omitted).map(
       ({ name, ...pair }) => `${name}: ${this.#read(pair, `p + ${pair.offset}`)}`,
     );
@@ -72,9 +72,9 @@ export class StructMarshaller {
   }
 
   update(
-    type: RecordPlace<object, unknown>,
+    type: MutableRecordType<object, unknown>,
     struct: CStruct,
-    omitted: OmittedFields = [],
+    omitted: OmittableStructFields = [],
   ): CopyChangedStructFields {
     const source = this.#pairs(type, struct, omitted).map(({ name, ...pair }) => {
       const differs = [
@@ -120,10 +120,12 @@ export class StructMarshaller {
   #pairs(
     type: AnySchemaType,
     struct: CStruct,
-    omitted: OmittedFields,
+    omitted: OmittableStructFields,
     path = `struct ${struct.name}`,
   ): (Pair & { name: string })[] {
-    const fields = recordFieldsOf(type).map(([name, field]) => [name, unwrapWide(field)] as const);
+    const fields = recordFieldsOf(type).map(
+      ([name, field]) => [name, unwrapInternedWideType(field)] as const,
+    );
     const used = new Set(omitted === "any" ? [] : omitted);
     const pairs = fields.map(([name, field]) => {
       const found = struct.fields.find((one) => one.name === name);
@@ -161,14 +163,14 @@ export class StructMarshaller {
       return `${items} for (let j = ${from}; j < ${room * item.c.size}; j++) m.setUint8(${place} + j, ${STALE});
         ${store({ path: `the length of ${path}`, c: length!.type }, at, `${value}.length`)}`;
     }
-    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
+    if (type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType) {
       const { low, item, size } = this.#elements(path, type, c);
       const i = this.#name();
       const element =
-        type instanceof ScalarArrayPlace ? `${value}.get(${i} + ${low})` : `${value}[${i} + ${low}]`;
+        type instanceof MutableScalarArrayType ? `${value}.get(${i} + ${low})` : `${value}[${i} + ${low}]`;
       return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${this.#write(item, `${place} + ${i} * ${item.c.size}`, element)} }`;
     }
-    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+    if (type instanceof MutableRecordType || type instanceof RecordValueType) {
       const inner = this.#pairs(type, requireStruct(path, c), [], path);
       return inner
         .map(({ name, ...pair }) => this.#write(pair, `${place} + ${pair.offset}`, `${value}.${name}`))
@@ -195,7 +197,7 @@ export class StructMarshaller {
       const one = `(p) => ${this.#read({ ...item, offset: 0 }, "p")}`;
       return `items(m, ${place}, ${count}, ${room}, ${item.c.size}, ${one}, ${JSON.stringify(length!.name)})`;
     }
-    if (type instanceof RecordPlace || type instanceof RecordValueType) {
+    if (type instanceof MutableRecordType || type instanceof RecordValueType) {
       const inner = this.#pairs(type, requireStruct(path, c), [], path);
       const fields = inner.map(
         ({ name, ...pair }) => `${name}: ${this.#read(pair, `${place} + ${pair.offset}`)}`,
@@ -223,17 +225,17 @@ export class StructMarshaller {
   /** The source of statements that copy the value at `place` into `draft`. */
   #assign(pair: Pair, place: string, draft: string): string {
     const { path, type, c } = pair;
-    if (type instanceof ScalarArrayPlace || type instanceof NestedArrayPlace) {
+    if (type instanceof MutableScalarArrayType || type instanceof MutableNestedArrayType) {
       const { low, item, size } = this.#elements(path, type, c);
       const i = this.#name();
       const at = `${place} + ${i} * ${item.c.size}`;
       const assign =
-        type instanceof ScalarArrayPlace
+        type instanceof MutableScalarArrayType
           ? `${draft}.set(${i} + ${low}, ${this.#read(item, at)});`
           : this.#assign(item, at, `${draft}[${i} + ${low}]`);
       return `for (let ${i} = 0; ${i} < ${size}; ${i}++) { ${assign} }`;
     }
-    if (type instanceof RecordPlace) {
+    if (type instanceof MutableRecordType) {
       return this.#pairs(type, requireStruct(path, c), [], path)
         .map(({ name, ...inner }) => this.#assign(inner, `${place} + ${inner.offset}`, `${draft}.${name}`))
         .join("\n");
@@ -251,13 +253,15 @@ export class StructMarshaller {
 
   #elements(
     path: string,
-    type: ScalarArrayPlace<unknown> | NestedArrayPlace<unknown, unknown>,
+    type: MutableScalarArrayType<unknown> | MutableNestedArrayType<unknown, unknown>,
     c: CType,
   ): { low: number; item: Pair; size: number } {
     const { low, size } = type.index;
     if (c.kind !== "array" || c.length !== size)
       throw new TypeError(`${path} is an array of ${size} in the model, and ${describeCType(c)} in the code`);
-    const inner = unwrapWide(type instanceof ScalarArrayPlace ? type.item : (type.row as AnySchemaType));
+    const inner = unwrapInternedWideType(
+      type instanceof MutableScalarArrayType ? type.item : (type.row as AnySchemaType),
+    );
     return { low, size, item: { path: `${path}[]`, type: inner, c: c.item, offset: 0 } };
   }
 

@@ -5,7 +5,7 @@ import type { CSignature, DebugInfo } from "../debug/debug-info.ts";
 import { structDefinitionsOf } from "./struct-layouts.ts";
 
 /** A struct as the model knows it. */
-export interface ExpectedStruct {
+export interface ModelStructDescription {
   readonly name: string;
   readonly fields: readonly string[];
   /** The functions that exchange it with the model, and which parameter it is; -1 is the last. */
@@ -26,7 +26,7 @@ interface Taken {
 /** @throws TypeError where the code has no such struct, or its functions disagree about it */
 export function resolveStructDefinition(
   debug: DebugInfo | undefined,
-  wanted: ExpectedStruct,
+  wanted: ModelStructDescription,
 ): ResolvedStruct {
   const definitions = structDefinitionsOf(debug, wanted.name);
   const [named, others]: [Taken[], Taken[]] = [[], []];
@@ -70,7 +70,7 @@ function agreedStruct([first, ...rest]: readonly Taken[], name: string): CStruct
 }
 
 /** Chooses among the structs by the model's fields, if no function's signature decides. */
-function onlyStruct(structs: readonly CStruct[], { name, fields }: ExpectedStruct): CStruct {
+function onlyStruct(structs: readonly CStruct[], { name, fields }: ModelStructDescription): CStruct {
   if (structs.length === 1) return structs[0]!;
   const fitting = structs.filter((one) =>
     fields.every((field) => one.fields.some(({ name }) => name === field)),

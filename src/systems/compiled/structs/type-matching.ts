@@ -1,14 +1,14 @@
 /** Matches a model's types with C types, and says in an error how they differ. */
 
 import { type AnySchemaType, Scalar } from "../../../modelling/schema/drafts/type.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import { RecordValueType } from "../../../modelling/schema/types/record-values.ts";
 import { SubsetType } from "../../../modelling/schema/types/subset.ts";
 import { EnumerationType, FlagType, RangeType } from "../../../modelling/schema/types/values.ts";
 import { type CField, type CStruct, type CType, isCIntegerOrEnum } from "../debug/c-type.ts";
 
 export function recordFieldsOf(type: AnySchemaType): readonly (readonly [string, AnySchemaType])[] {
-  if (type instanceof RecordPlace || type instanceof RecordValueType) return type.fields;
+  if (type instanceof MutableRecordType || type instanceof RecordValueType) return type.fields;
   throw new TypeError("only a record can be a struct");
 }
 

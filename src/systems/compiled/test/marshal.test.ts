@@ -10,7 +10,7 @@ import {
   record,
   sequence,
 } from "../../../modelling/schema/schema.ts";
-import { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import { MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import type { CStruct, CType } from "../debug/c-type.ts";
 import { StructMarshaller } from "../structs/marshal.ts";
 
@@ -36,7 +36,7 @@ const memory = new DataView(new ArrayBuffer(64));
 
 test("the mask of a stored field covers its padding", () => {
   const entry = { ...struct({ by: number(1) }, "entry"), size: 2 };
-  const stored = new RecordPlace({ entry: record({ by: flag() }) });
+  const stored = new MutableRecordType({ entry: record({ by: flag() }) });
   expect([...new StructMarshaller().mask(stored, struct({ lost: number(1), entry }))]).toEqual([
     0, 0xff, 0xff,
   ]);
@@ -62,7 +62,7 @@ test("a value that is written to a struct is read back unchanged", () => {
     last: entry,
   });
   const fields = { by: node(3), value: range(-5, 5) };
-  const type = new RecordPlace<object, unknown>({
+  const type = new MutableRecordType<object, unknown>({
     phase: oneOf("IDLE", "BUSY"),
     isReady: flag(),
     big: range(0, 9),
@@ -128,6 +128,6 @@ describe("where the model and the code disagree about a struct, the error names 
       { last: struct({ at: number(1) }, "entry") },
     ],
   ])("%s", (message, fields, c) => {
-    expect(() => new StructMarshaller().write(new RecordPlace(fields), struct(c))).toThrow(message);
+    expect(() => new StructMarshaller().write(new MutableRecordType(fields), struct(c))).toThrow(message);
   });
 });

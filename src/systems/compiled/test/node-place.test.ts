@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
+import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
 import { BitAllocator } from "../../../modelling/schema/drafts/layout.ts";
 import { noAccessPatterns } from "../../../modelling/schema/drafts/replaced-parts.ts";
 import { array, range } from "../../../modelling/schema/schema.ts";
@@ -7,7 +7,7 @@ import { PackedNodeRecordType, packedBitsOf } from "../node-place.ts";
 
 test("saving and restoring a node's bits also restores an array that an action already refers to", () => {
   const place = new PackedNodeRecordType({ acks: array(2, range(0, 3)) });
-  const unit = new CodeUnit(
+  const unit = new GeneratedCodeUnit(
     new Int32Array(2),
     undefined,
     { ...noAccessPatterns(), indexesArrays: true },

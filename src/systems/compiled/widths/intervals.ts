@@ -23,7 +23,7 @@ export const rangeOfInteger = (bits: number, isSigned: boolean): Interval =>
   isSigned ? intervalSpanning(-(2 ** (bits - 1)), 2 ** (bits - 1) - 1) : intervalSpanning(0, 2 ** bits - 1);
 
 /** The interval of `a operator b`; 0..1 for comparisons and logic. */
-export function applyToIntervals(operator: string, a: Interval, b: Interval): Interval {
+export function applyIntervalOperator(operator: string, a: Interval, b: Interval): Interval {
   const corners = (of: (x: number, y: number) => number): Interval =>
     intervalSpanning(of(a.low, b.low), of(a.low, b.high), of(a.high, b.low), of(a.high, b.high));
   const power = (count: number): number => 2 ** Math.min(64, Math.max(0, count));

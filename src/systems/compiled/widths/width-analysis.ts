@@ -6,7 +6,7 @@
 
 import { hasPlatformDependentWidth, IntegerTypeResolver } from "./integer-types.ts";
 import {
-  applyToIntervals,
+  applyIntervalOperator,
   extrapolateInterval,
   intervalSpanning,
   isDisjoint,
@@ -296,7 +296,7 @@ class WidthAnalysis {
     // `sizeof array / sizeof *array` is the same everywhere.
     if (operator === "/" && left.value.size && right.value.size) return ANY_SIZE;
     this.observer.inspect(syntax, operator, left, right, this.#types);
-    const interval = applyToIntervals(operator, left.value, right.value);
+    const interval = applyIntervalOperator(operator, left.value, right.value);
     if (hasPlatformDependentWidth(type) && type.room.low < 0 && !isSubinterval(interval, type.room))
       this.observer.note(syntax, `a value of type ${type.name} may need more than 32 bits`);
     const value = {

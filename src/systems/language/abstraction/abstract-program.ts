@@ -18,7 +18,7 @@ export interface AbstractProgram {
   readonly sources: TheoremCompilationInput;
   readonly application: CompiledApplication;
   readonly specification: CompiledAdo | undefined;
-  readonly groups: readonly ObjectOrFamily[];
+  readonly groups: readonly AdoObjectOrFamily[];
   readonly procedures: readonly CallableProcedure[];
   readonly places: readonly WaitPoint[];
   /** Whether every call has a calling form, so that a method runs in one step. */
@@ -37,7 +37,7 @@ export interface AbstractProgram {
 }
 
 /** A single object or a family. Objects are numbered in the order of the DApp's head. */
-export interface ObjectOrFamily {
+export interface AdoObjectOrFamily {
   readonly name: string;
   readonly type: CompiledAdo;
   readonly first: number;
@@ -72,7 +72,7 @@ export interface WaitPoint {
 export const maySendLateRequest = ({ form }: Pick<WaitPoint, "form">): boolean => form !== "" && form !== "!";
 
 /** Who is at a place: a client that waits there, or a pending invocation, which keeps the frame that its client had there. */
-export type WaiterKind = "client" | "sent";
+export type CallFrameHolderKind = "client" | "sent";
 
 /**
  * A predicate that is to hold in every state. With a `holder`, it is to hold for every client that waits at `place`, or for every
@@ -81,7 +81,7 @@ export type WaiterKind = "client" | "sent";
 export interface InvariantConjunct {
   readonly name: string;
   readonly term: Term;
-  readonly holder?: WaiterKind | undefined;
+  readonly holder?: CallFrameHolderKind | undefined;
   readonly place?: WaitPoint | undefined;
 }
 
@@ -184,7 +184,7 @@ function operationsOf(procedure: CallableProcedure, { name }: CompiledApplicatio
 function groupsOf(
   { typed, constants }: TheoremCompilationInput,
   { name, objects }: CompiledApplication,
-): ObjectOrFamily[] {
+): AdoObjectOrFamily[] {
   const declared = typed.dapps.get(name)?.objects;
   if (declared === undefined) return [{ ...objects[0]!, first: 0, size: 1, count: undefined }];
   let next = 0;

@@ -11,13 +11,13 @@ import {
   unsetValue,
   type Value,
 } from "../compile/values.ts";
-import type { InvariantConjunct, WaiterKind, WaitPoint } from "./abstract-program.ts";
+import type { CallFrameHolderKind, InvariantConjunct, WaitPoint } from "./abstract-program.ts";
 import type { AbstractState, WaitingCall } from "./state.ts";
 import * as tables from "./tables.ts";
 
 /** A state as conjuncts see it: as a whole, or through the eyes of one client or pending invocation. */
 export class ConjunctEvaluationContext {
-  readonly holder: WaiterKind | undefined;
+  readonly holder: CallFrameHolderKind | undefined;
   readonly place: WaitPoint | undefined;
   /** The client; 0 for the whole state. */
   readonly me: number;
@@ -25,7 +25,7 @@ export class ConjunctEvaluationContext {
   readonly #call: WaitingCall<number, Value> | undefined;
   #world: PredicateStateView | undefined;
 
-  private constructor(state: AbstractState, holder?: WaiterKind, index = 0) {
+  private constructor(state: AbstractState, holder?: CallFrameHolderKind, index = 0) {
     this.holder = holder;
     this.#state = state;
     this.#call = holder && state.waiting(holder, index);

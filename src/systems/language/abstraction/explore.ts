@@ -14,7 +14,7 @@ import * as tables from "./tables.ts";
 /** The search stops after so many states. */
 const MAX_STATES = 2_000;
 
-export interface InvariantExploration {
+export interface InvariantSearchResult {
   readonly states: number;
   readonly isComplete: boolean;
   /** A shortest run that breaks an invariant. */
@@ -34,7 +34,7 @@ interface Node {
 export function exploreInvariants(
   theorem: CompiledTheorem,
   { hasLateRequests = false } = {},
-): InvariantExploration | undefined {
+): InvariantSearchResult | undefined {
   const program = abstractProgram(theorem.sources(), { hasLateRequests });
   if (program.invariants.length === 0) return undefined;
   const steps = abstractStepsOf(program).filter(({ kind }) => kind !== "crash" || theorem.bounds.crashes > 0);

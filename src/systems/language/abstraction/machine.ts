@@ -124,7 +124,7 @@ class Stepping {
         break;
       case "delay": {
         const { invoke, push } = waitPointsAfterPull(state.program, place);
-        const frame = frameOf(orThrow(this.#resume(call, tables.TENTATIVE_ANSWER)));
+        const frame = frameOf(orThrow(this.#resume(call, tables.OPAQUE_SUCCESS_ANSWER)));
         orThrow(waitingCallRequest({ ...call, place: invoke, frame }));
         this.#goOn({ ...call, place: push, frame }, failValue);
         this.#leavePending({ ...call, place: invoke, frame }, { isLate: true });
@@ -139,11 +139,11 @@ class Stepping {
         break;
       default:
         if (place.operation.kind === "invoke")
-          this.#send(call, step.kind === "abandon" ? failValue : tables.TENTATIVE_ANSWER);
+          this.#send(call, step.kind === "abandon" ? failValue : tables.OPAQUE_SUCCESS_ANSWER);
         else {
           for (const one of pushableInvocationsOf(state, call))
             state.set(tables.INVOCATION_PUSHABLE_TABLE, one, false);
-          this.#goOn(call, tables.TENTATIVE_ANSWER);
+          this.#goOn(call, tables.OPAQUE_SUCCESS_ANSWER);
         }
     }
   }
@@ -280,7 +280,7 @@ class Stepping {
   #pastPulls(code: ControlFlowGraph, me: number, rest: InterpreterStopPoint): InterpreterStopPoint {
     const isAtPull = rest.kind === "waiting" && code.instructions[rest.at]!.kind === "pull";
     return isAtPull && this.#state.program.isAtomic
-      ? resumeCall(code, rest, tables.TENTATIVE_ANSWER, { me })
+      ? resumeCall(code, rest, tables.OPAQUE_SUCCESS_ANSWER, { me })
       : rest;
   }
 

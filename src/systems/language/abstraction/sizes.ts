@@ -9,7 +9,7 @@ import { isBoundName } from "../types/check-theorem.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import { type AbstractProgram, abstractProgram } from "./abstract-program.ts";
 
-export interface ProgramSizes {
+export interface ProgramSizeParameters {
   /** The open sizes, each with its least value. */
   readonly least: ReadonlyMap<string, number>;
   /** Those of the search. */
@@ -19,25 +19,25 @@ export interface ProgramSizes {
 /** A size from which the theorem computes another constant keeps its value. No initial value can depend on a size. */
 export function symbolicSizeNames({ sources }: CompiledTheorem): string[] {
   const { typed, theorem } = sources();
-  const used = expressionsIn(constantsGivenBy(theorem, typed).map(({ value }) => value)).flatMap((one) =>
-    one.kind === "name" ? one.name : [],
+  const used = expressionsIn(theoremConstantSettings(theorem, typed).map(({ value }) => value)).flatMap(
+    (one) => (one.kind === "name" ? one.name : []),
   );
   const constants = [...(typed.dapps.get(theorem.claim.subject.text)?.constants ?? [])];
   return ["clients", ...constants.filter((name) => !typed.names.constants.has(name) && !used.includes(name))];
 }
 
-export const constantsGivenBy = (theorem: Theorem, typed: TypedProgram): BoundOrConstantSetting[] =>
+export const theoremConstantSettings = (theorem: Theorem, typed: TypedProgram): BoundOrConstantSetting[] =>
   theorem.given.filter(
     (item): item is BoundOrConstantSetting =>
       item.kind === "setting" && !isBoundName(item.name.text, typed.names.constants),
   );
 
 /** A size begins at 1, or at the last member of its family that the program names. */
-export function programSizesOf(
+export function programSizeParametersOf(
   program: AbstractProgram,
   open: readonly string[],
   clients: number,
-): ProgramSizes {
+): ProgramSizeParameters {
   const { procedures, claim, invariants, groups, sources } = program;
   const least = new Map(
     open.map((name) => [name, Math.min(1, (sources.constants.get(name) as number | undefined) ?? 1)]),
@@ -67,8 +67,8 @@ export function programWithConstants(
 /** The theorem as a proof has it: without its workload, its bounds and its open constants, but with the sizes that begin above 1. */
 export function provedTheoremText(program: AbstractProgram, open: readonly string[]): string {
   const { theorem, typed } = program.sources;
-  const given = constantsGivenBy(theorem, typed).filter(({ name }) => !open.includes(name.text));
-  const raised = [...programSizesOf(program, open, 1).least].filter(([, least]) => least > 1);
+  const given = theoremConstantSettings(theorem, typed).filter(({ name }) => !open.includes(name.text));
+  const raised = [...programSizeParametersOf(program, open, 1).least].filter(([, least]) => least > 1);
   return [
     printTheoremLine({ ...theorem, given }),
     ...raised.map(([name, least]) => `for ${name} >= ${least}`),

@@ -3,7 +3,12 @@
 import type { OperationRequest } from "../compile/run-procedure.ts";
 import { nextOperationRequest } from "../compile/run-procedure.ts";
 import { emptyMap, sameValue, unsetValue, type Value } from "../compile/values.ts";
-import type { AbstractProgram, ObjectOrFamily, WaiterKind, WaitPoint } from "./abstract-program.ts";
+import type {
+  AbstractProgram,
+  AdoObjectOrFamily,
+  CallFrameHolderKind,
+  WaitPoint,
+} from "./abstract-program.ts";
 import type { StateTableName } from "./tables.ts";
 import * as tables from "./tables.ts";
 
@@ -117,12 +122,12 @@ export class AbstractState {
     return this.get(tables.INVOCATION_LATE_TABLE, invocation) === true;
   }
 
-  groupOf(object: number): ObjectOrFamily {
+  groupOf(object: number): AdoObjectOrFamily {
     return this.program.groups.findLast(({ first, size }) => first <= object && size > 0)!;
   }
 
   /** The call that a client is in, or that a pending invocation was made in. */
-  waiting(holder: WaiterKind, index: number): WaitingCall<number, Value> | undefined {
+  waiting(holder: CallFrameHolderKind, index: number): WaitingCall<number, Value> | undefined {
     const where = this.get(tables.waitPointTableName(holder), index);
     const place = this.program.places.find((one) => sameValue(tables.waitPointValue(one), where));
     return (

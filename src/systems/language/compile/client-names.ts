@@ -9,7 +9,7 @@ import type { LanguageError } from "../syntax/errors.ts";
 import { withoutProofHints } from "../syntax/hints.ts";
 import { expressionsIn, statementsIn } from "../syntax/visit.ts";
 import { typeCheckProgram } from "../types/check.ts";
-import { objectNamed, type TypedProgram } from "../types/typed.ts";
+import { resolveObjectName, type TypedProgram } from "../types/typed.ts";
 import { type AdoInstantiation, clientType, type Type } from "../types/types.ts";
 import type { AdoInstruction } from "./control-flow-graph.ts";
 import type { CompiledApplication } from "./flow.ts";
@@ -47,7 +47,7 @@ export function clientRenamingOf(
     return "clients are numbers to the program (a number in a record or a constant names one), not only names that are kept and compared";
   const instanceOf = (object: string): AdoInstantiation => {
     const dapp = checked.typed.dapps.get(subject.text);
-    const known = dapp && objectNamed(dapp.objects, object)!.object.instance;
+    const known = dapp && resolveObjectName(dapp.objects, object)!.object.instance;
     return known ?? { ado: subject.text, substitution: new Map() };
   };
   const { objects, procedures } = application;

@@ -33,7 +33,7 @@ import {
   dappCompilationContext,
   evaluateTheoremSettings,
 } from "./flow.ts";
-import { repeatedFreshArguments } from "./fresh-arguments.ts";
+import { freshArgumentReuseErrors } from "./fresh-arguments.ts";
 import { lowerProcedureBody } from "./lower-body.ts";
 import { lowerExpression } from "./lower-expression.ts";
 import { type BodyCompilationContext, LoweringContext } from "./lowering.ts";
@@ -60,7 +60,7 @@ export interface CompiledTheorem extends TimesThatMatter {
   readonly name: string;
   readonly expected: "holds" | "violated";
   readonly application: CompiledApplication;
-  /** Whether no client acts on an answer that a deposed leader may give; see {@link usesOnlyPushAnswers}. */
+  /** Whether no client acts on an answer that a deposed leader may give; see {@link actsOnlyOnPushAnswers}. */
   readonly trustsPushesOnly: boolean;
   readonly claim: CompiledClaim;
   /** For each client, its calls in order. Each call is a list of alternatives. Client 1 is at index 0. */
@@ -144,7 +144,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     name: theorem.name.text,
     expected: theorem.expected,
     application,
-    trustsPushesOnly: isObject || usesOnlyPushAnswers(typed.dapps.get(subject)!, bounds.clients),
+    trustsPushesOnly: isObject || actsOnlyOnPushAnswers(typed.dapps.get(subject)!, bounds.clients),
     ...timesThatMatter(theorem, typed.dapps.get(subject), application, bounds),
     claim: compileClaim(typed, theorem, owner.constants),
     workloads,
@@ -158,7 +158,7 @@ export function compileTheorem(program: TypedProgram, theorem: Theorem): Compile
     sources: () => ({ typed, theorem, constants: owner.constants }),
     warnings: [
       ...typed.warnings.filter((warning) => (warning.theorem ?? theorem.name.text) === theorem.name.text),
-      ...repeatedFreshArguments(typed, theorem, workloads),
+      ...freshArgumentReuseErrors(typed, theorem, workloads),
     ].map(formatWarning),
     text: printTheoremLine({
       ...theorem,
@@ -211,7 +211,7 @@ export function evaluatePredicate(
  *
  * A single client is never deposed, but its node may crash. It may use bare operations, if it ignores the answers of invocations.
  */
-export function usesOnlyPushAnswers({ declaration }: TypedDapp, clients: number): boolean {
+export function actsOnlyOnPushAnswers({ declaration }: TypedDapp, clients: number): boolean {
   return declaration.procedures.every(({ body }) => {
     const unread = statementsIn(body).flatMap((one) => (one.kind === "evaluate" ? [one.expression] : []));
     return expressionsIn(body).every((expression) => {
@@ -267,7 +267,7 @@ export function restoreOmittedSteps(theorem: CompiledTheorem): CompiledTheorem {
 }
 
 /** The theorem with pulls that neither skip times nor use them up by failing, so that no time is left open for a late pull. */
-export function withoutSkippedTimes(theorem: CompiledTheorem): CompiledTheorem {
+export function withConsecutivePullTimes(theorem: CompiledTheorem): CompiledTheorem {
   return { ...theorem, skipsTimes: false, spendsTimes: false };
 }
 

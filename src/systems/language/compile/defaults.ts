@@ -1,6 +1,6 @@
 /** The default values of a map's unwritten entries. */
 
-import { confusedTypePairs } from "../types/late-mismatches.ts";
+import { confusableTypePairs } from "../types/late-mismatches.ts";
 import type { TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 import { emptyMap, isValueOfKind, sameValue, unitValue, unsetValue, type Value } from "./values.ts";
@@ -12,7 +12,7 @@ import { emptyMap, isValueOfKind, sameValue, unitValue, unsetValue, type Value }
 export function defaultMapEntry(typed: TypedProgram, type: Type): Value {
   const value = defaultOf(typed, type);
   const isOwn = (entry: Type): boolean => sameValue(defaultOf(typed, entry), value);
-  const isInDoubt = confusedTypePairs(typed).some(
+  const isInDoubt = confusableTypePairs(typed).some(
     ({ one, other }) => one.kind === "map" && other.kind === "map" && isOwn(one.value) && !isOwn(other.value),
   );
   return isInDoubt ? unsetValue : value;

@@ -14,7 +14,7 @@ import type { ProgramSource } from "../syntax/errors.ts";
 import { expressionsIn } from "../syntax/visit.ts";
 import { isBoundName } from "../types/check-theorem.ts";
 import { type ConstantDefinition, constantsIn, transitiveConstantsOf } from "../types/constants.ts";
-import { type TypedDapp, type TypedProgram, takesObjects } from "../types/typed.ts";
+import { hasObjectParameter, type TypedDapp, type TypedProgram } from "../types/typed.ts";
 import type { AdoInstantiation } from "../types/types.ts";
 import { emitCall } from "./calling-forms.ts";
 import type { ControlFlowGraph } from "./control-flow-graph.ts";
@@ -29,13 +29,13 @@ export interface CompiledApplication {
   readonly name: string;
   /** The source text that the spans of its code refer to. */
   readonly source: ProgramSource;
-  readonly objects: readonly CompiledObject[];
+  readonly objects: readonly CompiledAdoObject[];
   readonly variables: readonly { readonly name: string; readonly initial: Value }[];
   readonly procedures: ReadonlyMap<string, ControlFlowGraph>;
 }
 
 /** One object by name; the members of a family share `type`. */
-export interface CompiledObject {
+export interface CompiledAdoObject {
   readonly name: string;
   readonly type: CompiledAdo;
 }
@@ -70,7 +70,7 @@ export function compileProcedures(
   if (isForProof) variables.push({ name: EFFECT_VARIABLE_NAME, initial: false });
   // A procedure that takes objects is only inlined into its callers, and gets no code of its own.
   const called = dapp.declaration.procedures.filter(
-    ({ name }) => !takesObjects(dapp.procedures.get(name.text)!),
+    ({ name }) => !hasObjectParameter(dapp.procedures.get(name.text)!),
   );
   const procedures = called.map((procedure) => [procedure.name.text, compileBody(owner, procedure)] as const);
   return {
@@ -264,7 +264,7 @@ function objectsOf(
   declaration: DappDeclaration,
   dapp: TypedDapp,
   owner: BodyCompilationContext,
-): CompiledObject[] {
+): CompiledAdoObject[] {
   const types = new Map(
     [...dapp.objects].map(
       ([name, object]) =>

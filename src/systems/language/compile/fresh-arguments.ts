@@ -9,7 +9,7 @@ interface Call {
   readonly arguments: readonly Value[];
 }
 
-export function repeatedFreshArguments(
+export function freshArgumentReuseErrors(
   { names, program }: TypedProgram,
   { claim, name }: Theorem,
   workloads: readonly (readonly (readonly Call[])[])[],

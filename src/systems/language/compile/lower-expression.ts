@@ -4,7 +4,7 @@ import type { Expression, OperationCall, Procedure, Span } from "../syntax/ast.t
 import { assignedNames, expressionsIn } from "../syntax/visit.ts";
 import { emitCall } from "./calling-forms.ts";
 import type { LiteralOrigin, Term } from "./control-flow-graph.ts";
-import { lowerGhost, lowerGhostDomain } from "./lower-ghost.ts";
+import { lowerGhostDomain, lowerGhostExpression } from "./lower-ghost.ts";
 import type { LoweringContext } from "./lowering.ts";
 import { failValue, unitValue } from "./values.ts";
 
@@ -13,7 +13,7 @@ import { failValue, unitValue } from "./values.ts";
 export function lowerExpression(lowering: LoweringContext, expression: Expression): Term {
   const { span } = expression;
   const lower = (part: Expression) => lowerExpression(lowering, part);
-  if (lowering.owner.typed.ghosts.has(expression)) return lowerGhost(expression, lower);
+  if (lowering.owner.typed.ghosts.has(expression)) return lowerGhostExpression(expression, lower);
   switch (expression.kind) {
     case "integer":
     case "boolean":

@@ -3,7 +3,7 @@
 import type { Expression } from "../syntax/ast.ts";
 import type { GhostQuantifierDomain, GhostTermKind, Term } from "./control-flow-graph.ts";
 
-export function lowerGhost(ghost: Expression, lower: (part: Expression) => Term): Term {
+export function lowerGhostExpression(ghost: Expression, lower: (part: Expression) => Term): Term {
   const { span } = ghost;
   switch (ghost.kind) {
     case "name":

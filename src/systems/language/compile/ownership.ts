@@ -12,23 +12,23 @@ import { beginCall } from "./run-procedure.ts";
 import { unsetValue, type Value } from "./values.ts";
 
 /** How a client at some point of a procedure may still use an object before its next pull. */
-export interface PossibleObjectUse {
+export interface ObjectUseBeforeNextPull {
   readonly mayInvoke: boolean;
   readonly mayPush: boolean;
   /** Whether it may end the call without having pulled the object. */
   readonly mayEnd: boolean;
 }
 
-const unused: PossibleObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
+const unused: ObjectUseBeforeNextPull = { mayInvoke: false, mayPush: false, mayEnd: false };
 
 /** By instruction, then by object: the use of the object from there on. Follows both answers of a pull, where the
  *  program looks at them at once; elsewhere it errs on the side of more use. */
 export function analyzeObjectUses(
   code: ControlFlowGraph,
   objects: number,
-): readonly (readonly PossibleObjectUse[])[] {
-  const none = new Array<PossibleObjectUse>(objects).fill(unused);
-  const uses: (readonly PossibleObjectUse[])[] = code.instructions.map(() => none);
+): readonly (readonly ObjectUseBeforeNextPull[])[] {
+  const none = new Array<ObjectUseBeforeNextPull>(objects).fill(unused);
+  const uses: (readonly ObjectUseBeforeNextPull[])[] = code.instructions.map(() => none);
   let isGrowing = true;
   while (isGrowing) {
     isGrowing = false;
@@ -44,11 +44,17 @@ export function analyzeObjectUses(
 }
 
 /** The use of an object before `first`, where what follows the end of the call uses it as `later`. */
-export function concatenateObjectUses(first: PossibleObjectUse, later: PossibleObjectUse): PossibleObjectUse {
+export function concatenateObjectUses(
+  first: ObjectUseBeforeNextPull,
+  later: ObjectUseBeforeNextPull,
+): ObjectUseBeforeNextPull {
   return first.mayEnd ? unionOfObjectUses({ ...first, mayEnd: false }, later) : first;
 }
 
-export const unionOfObjectUses = (a: PossibleObjectUse, b: PossibleObjectUse): PossibleObjectUse => ({
+export const unionOfObjectUses = (
+  a: ObjectUseBeforeNextPull,
+  b: ObjectUseBeforeNextPull,
+): ObjectUseBeforeNextPull => ({
   mayInvoke: a.mayInvoke || b.mayInvoke,
   mayPush: a.mayPush || b.mayPush,
   mayEnd: a.mayEnd || b.mayEnd,
@@ -57,12 +63,12 @@ export const unionOfObjectUses = (a: PossibleObjectUse, b: PossibleObjectUse): P
 function useBefore(
   instructions: readonly Instruction[],
   at: number,
-  uses: readonly (readonly PossibleObjectUse[])[],
-  none: readonly PossibleObjectUse[],
-): readonly PossibleObjectUse[] {
+  uses: readonly (readonly ObjectUseBeforeNextPull[])[],
+  none: readonly ObjectUseBeforeNextPull[],
+): readonly ObjectUseBeforeNextPull[] {
   const instruction = instructions[at]!;
-  const after = (position: number): readonly PossibleObjectUse[] => uses[position] ?? none;
-  const either = (a: readonly PossibleObjectUse[], b: readonly PossibleObjectUse[]) =>
+  const after = (position: number): readonly ObjectUseBeforeNextPull[] => uses[position] ?? none;
+  const either = (a: readonly ObjectUseBeforeNextPull[], b: readonly ObjectUseBeforeNextPull[]) =>
     a.map((use, object) => unionOfObjectUses(use, b[object]!));
   switch (instruction.kind) {
     case "set":

@@ -12,7 +12,7 @@ import {
   type Term,
 } from "./control-flow-graph.ts";
 import { liveSlots } from "./liveness.ts";
-import { analyzeObjectUses, type PossibleObjectUse } from "./ownership.ts";
+import { analyzeObjectUses, type ObjectUseBeforeNextPull } from "./ownership.ts";
 import { isAborted, isFail } from "./values.ts";
 
 /** The abstract value of a slot that a path has set: a literal, FAIL, an abort, anything but FAIL (`succeeded`), or unknown. */
@@ -108,13 +108,13 @@ function operationsFrom(code: ControlFlowGraph, start: number): AdoInstruction[]
   return found;
 }
 
-const isUnused = ({ mayInvoke, mayPush }: PossibleObjectUse): boolean => !(mayInvoke || mayPush);
+const isUnused = ({ mayInvoke, mayPush }: ObjectUseBeforeNextPull): boolean => !(mayInvoke || mayPush);
 
 function isLatePullHidden(
   code: ControlFlowGraph,
   at: number,
   pull: AdoInstruction,
-  uses: readonly (readonly PossibleObjectUse[])[],
+  uses: readonly (readonly ObjectUseBeforeNextPull[])[],
   live: readonly ReadonlySet<number>[],
 ): boolean {
   if (pull.object.kind !== "literal") return false;

@@ -2,7 +2,7 @@
 
 import {
   type CondensedAdo,
-  latestOwner,
+  latestAdoOwner,
   UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
 import { printValue, type Value } from "./values.ts";
@@ -15,7 +15,7 @@ export function printFieldValues(fields: readonly string[], state: readonly Valu
 /** The object as a trace shows it: its committed state, the number of uncommitted methods, its owner, and the times left. */
 export function printAdoState(fields: readonly string[], object: CondensedAdo): string {
   const { committed, ado, left } = object;
-  const owner = latestOwner(object);
+  const owner = latestAdoOwner(object);
   return [
     printFieldValues(fields, committed as readonly Value[]),
     ...(ado.tree.length > 0 ? [`${ado.tree.length} uncommitted`] : []),

@@ -18,7 +18,7 @@ import { runMethod } from "./run-procedure.ts";
 import type { Value } from "./values.ts";
 
 /** The client that calls a method of a specification, and the number of its call. */
-export interface CallIdentity {
+export interface ClientCallId {
   readonly me: number;
   readonly call: number;
 }
@@ -59,7 +59,7 @@ export function encodeSpecificationCall(
   ado: CompiledAdo,
   method: string,
   given: readonly Value[],
-  { me, call }: CallIdentity,
+  { me, call }: ClientCallId,
 ) {
   const code = ado.methods.get(method)!;
   const args: readonly Value[] = [

@@ -5,7 +5,7 @@ import { tokenize } from "../syntax/lexer.ts";
 import { builtInClientFlags, builtInFunctionNames, builtInOperations } from "../syntax/names.ts";
 import { reservedWords } from "../syntax/tokens.ts";
 import type { TypedProgram } from "../types/typed.ts";
-import { memberDefinitionsAt, nameInContextAt, receiverTypeOf } from "./definition.ts";
+import { memberDefinitionsAt, nameWithEnclosingSyntaxAt, receiverTypeOf } from "./definition.ts";
 
 /** The text that may be missing after a name that is being typed. */
 const ENDINGS = ["", ";", "();", ");", ") {}", " given clients = 1;"];
@@ -32,7 +32,7 @@ export function completionsAt(
   const isBehindDot = /(?<!\.)\.\w*$/.test(before);
   for (const ending of isBehindDot ? ENDINGS : []) {
     const typed = read(`${before}_${ending}${source.slice(offset)}`);
-    const place = nameInContextAt(typed, offset);
+    const place = nameWithEnclosingSyntaxAt(typed, offset);
     const members = place && memberDefinitionsAt(typed, place);
     if (place === undefined || members === undefined) continue;
     const isCall = place.procedure !== undefined && receiverTypeOf(typed, place)?.kind === "object";

@@ -12,7 +12,7 @@ import type {
   Span,
 } from "../syntax/ast.ts";
 import { assignedNames } from "../syntax/visit.ts";
-import { objectNamed, type TypedProgram } from "../types/typed.ts";
+import { resolveObjectName, type TypedProgram } from "../types/typed.ts";
 import type { Type } from "../types/types.ts";
 
 /** A declaration, or a part of one, that has a name. */
@@ -23,7 +23,7 @@ export interface SymbolDefinition {
 }
 
 /** A name of a program, and what stands around it. */
-export interface NameInContext {
+export interface NameWithEnclosingSyntax {
   readonly word: string;
   readonly around: Declaration;
   /** The nodes from the declaration to the name. */
@@ -33,7 +33,10 @@ export interface NameInContext {
   readonly expression: Expression | undefined;
 }
 
-export function nameInContextAt({ program }: TypedProgram, offset: number): NameInContext | undefined {
+export function nameWithEnclosingSyntaxAt(
+  { program }: TypedProgram,
+  offset: number,
+): NameWithEnclosingSyntax | undefined {
   const around = program.declarations.find(({ span }) => isIn(offset, span));
   const path = around === undefined ? [] : pathTo(around, offset);
   const word = wordIn(path);
@@ -46,14 +49,14 @@ export function nameInContextAt({ program }: TypedProgram, offset: number): Name
 }
 
 /** The declaration whose parts are known at a place: in a theorem, the one that it is about. */
-function ownerOf({ names }: TypedProgram, { around }: NameInContext): Declaration {
+function ownerOf({ names }: TypedProgram, { around }: NameWithEnclosingSyntax): Declaration {
   if (around.kind !== "theorem") return around;
   const { text } = around.claim.subject;
   return names.dapps.get(text) ?? names.ados.get(text) ?? around;
 }
 
 /** The type of what stands before the dot, for a name behind one. */
-export function receiverTypeOf(typed: TypedProgram, place: NameInContext): Type | undefined {
+export function receiverTypeOf(typed: TypedProgram, place: NameWithEnclosingSyntax): Type | undefined {
   const { expression } = place;
   const before =
     expression?.kind === "call"
@@ -66,14 +69,14 @@ export function receiverTypeOf(typed: TypedProgram, place: NameInContext): Type 
   const type = inferred && typed.unifier.look(inferred);
   if (before.kind !== "name" || (type !== undefined && type.kind !== "variable")) return type;
   const objects = typed.dapps.get(ownerOf(typed, place).name.text)?.objects;
-  const found = objects && objectNamed(objects, before.name);
+  const found = objects && resolveObjectName(objects, before.name);
   return found && { kind: "object", instance: found.object.instance };
 }
 
 /** The members that a name after a dot can mean; `undefined` for other names, and if the types do not tell. */
 export function memberDefinitionsAt(
   typed: TypedProgram,
-  place: NameInContext,
+  place: NameWithEnclosingSyntax,
 ): readonly SymbolDefinition[] | undefined {
   const { expression, around } = place;
   const owner = ownerOf(typed, place);
@@ -91,7 +94,7 @@ export function memberDefinitionsAt(
 
 /** The definition of the name at `offset`; `undefined` if there is no name, or it is not declared. */
 export function definitionAt(typed: TypedProgram, offset: number): SymbolDefinition | undefined {
-  const place = nameInContextAt(typed, offset);
+  const place = nameWithEnclosingSyntaxAt(typed, offset);
   if (place === undefined) return undefined;
   const { declarations } = typed.program;
   const { word, around, path, procedure } = place;
@@ -119,7 +122,7 @@ export function definitionAt(typed: TypedProgram, offset: number): SymbolDefinit
   ].filter(isCalled(word));
   const isDeclaredHere = ({ name }: SymbolDefinition): boolean =>
     place.expression === undefined && isIn(offset, name.span);
-  const stem = objectNamed(typed.dapps.get(owner.name.text)?.objects ?? new Map(), word)?.stem;
+  const stem = resolveObjectName(typed.dapps.get(owner.name.text)?.objects ?? new Map(), word)?.stem;
   return candidates.find(isDeclaredHere) ?? candidates[0] ?? partsOf(owner).find(isCalled(stem ?? word));
 }
 

@@ -6,8 +6,8 @@ import type { CallSignature, TypedProgram } from "../types/typed.ts";
 import { type Type, typeName } from "../types/types.ts";
 import {
   definitionAt,
-  type NameInContext,
-  nameInContextAt,
+  type NameWithEnclosingSyntax,
+  nameWithEnclosingSyntaxAt,
   receiverTypeOf,
   type SymbolDefinition,
 } from "./definition.ts";
@@ -15,7 +15,7 @@ import {
 const MAX_LINES = 12;
 
 export function hoverAt(typed: TypedProgram, offset: number): string | undefined {
-  const place = nameInContextAt(typed, offset);
+  const place = nameWithEnclosingSyntaxAt(typed, offset);
   if (place === undefined) return undefined;
   const { unifier, program } = typed;
   const definition = definitionAt(typed, offset);
@@ -59,7 +59,7 @@ function signatureOf(
 
 function typeAt(
   typed: TypedProgram,
-  { word, around, procedure, expression }: NameInContext,
+  { word, around, procedure, expression }: NameWithEnclosingSyntax,
   definition: SymbolDefinition | undefined,
 ): Type | undefined {
   if (expression !== undefined) return typed.types.get(expression);

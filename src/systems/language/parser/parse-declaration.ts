@@ -12,7 +12,7 @@ import type {
   RecordDeclaration,
   VariableDeclaration,
 } from "../syntax/ast.ts";
-import { parseExpression, takeComma } from "./parse-expression.ts";
+import { parseExpression, takeSeparatingComma } from "./parse-expression.ts";
 import { parseObjectParameters } from "./parse-objects.ts";
 import { parseBlock } from "./parse-statement.ts";
 import { parseTheorem } from "./parse-theorem.ts";
@@ -59,7 +59,7 @@ function parseEnumeration(reader: TokenReader): EnumDeclaration {
 
 function parseNames(reader: TokenReader, rule: string): IdentifierWithSpan[] {
   const names = [reader.expectName(rule)];
-  while (takeComma(reader)) names.push(reader.expectName(rule));
+  while (takeSeparatingComma(reader)) names.push(reader.expectName(rule));
   return names;
 }
 
@@ -128,7 +128,7 @@ export function parseProcedure(reader: TokenReader): Procedure {
     const parameter = reader.expectName("parameter", ...(parameters.length > 0 ? [] : ["`)`"]));
     const type = reader.takeIf(":") ? parseType(reader) : undefined;
     parameters.push({ name: parameter, ...(type && { type }), ...(isFresh && { isFresh }) });
-    if (!takeComma(reader)) break;
+    if (!takeSeparatingComma(reader)) break;
   }
   reader.expect(")", "procedure", "`,`");
   return { name, parameters, body: parseBlock(reader), span: reader.since(name.span) };

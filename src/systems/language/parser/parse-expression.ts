@@ -175,12 +175,12 @@ export function parseArguments(reader: TokenReader): Expression[] {
 /** One expression or more, with commas between them. */
 function parseExpressions(reader: TokenReader): Expression[] {
   const found = [parseExpression(reader)];
-  while (takeComma(reader)) found.push(parseExpression(reader));
+  while (takeSeparatingComma(reader)) found.push(parseExpression(reader));
   return found;
 }
 
 /** Whether another part follows behind a comma; one that nothing follows is reported. */
-export function takeComma(reader: TokenReader): boolean {
+export function takeSeparatingComma(reader: TokenReader): boolean {
   const comma = reader.takeIf(",");
   if (comma === undefined || !reader.is(")", "]", "}")) return comma !== undefined;
   reader.report(comma.span, "nothing follows this comma", "leave it out");
@@ -307,7 +307,7 @@ function parseRecord(reader: TokenReader): Expression {
     const field = reader.expectName("record");
     reader.expect(":", "record");
     fields.push({ name: field, value: parseExpression(reader) });
-  } while (takeComma(reader));
+  } while (takeSeparatingComma(reader));
   reader.expect("}", "record", "`,`");
   return { kind: "record", name, fields, span: reader.since(name.span) };
 }
@@ -336,7 +336,7 @@ function parseList(reader: TokenReader): Expression {
   while (!reader.is("]")) {
     if (reader.is("...")) dots.push({ place: elements.length + dots.length, token: reader.take() });
     else elements.push(parseExpression(reader));
-    if (!takeComma(reader)) break;
+    if (!takeSeparatingComma(reader)) break;
   }
   reader.expect("]", "list", ...(elements.length > 0 ? ["`,`"] : []));
   const [first, last] = elements;

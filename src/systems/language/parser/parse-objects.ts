@@ -2,7 +2,7 @@
 
 import type { FieldInitializer, ObjectParameter } from "../syntax/ast.ts";
 import { isSameSyntaxTree } from "../syntax/print.ts";
-import { parseExpression, takeComma } from "./parse-expression.ts";
+import { parseExpression, takeSeparatingComma } from "./parse-expression.ts";
 import { parseType } from "./parse-type.ts";
 import { joinSpans, type TokenReader } from "./token-reader.ts";
 
@@ -16,7 +16,7 @@ export function parseObjectParameters(reader: TokenReader): ObjectParameter[] {
     if (dots === undefined) objects.push(parseObject(reader));
     else {
       const first = objects.pop();
-      const last = takeComma(reader) && reader.is("name") ? parseObject(reader) : undefined;
+      const last = takeSeparatingComma(reader) && reader.is("name") ? parseObject(reader) : undefined;
       const family = first?.kind === "object" && last !== undefined ? familyOf(first, last) : undefined;
       if (family !== undefined) objects.push(family);
       else {
@@ -27,7 +27,7 @@ export function parseObjectParameters(reader: TokenReader): ObjectParameter[] {
         reader.report(dots.span, "`...` stands between the first object of a family and the last", hint);
       }
     }
-    if (!takeComma(reader)) break;
+    if (!takeSeparatingComma(reader)) break;
   }
   return objects;
 }
@@ -47,7 +47,7 @@ function parseInitialValues(reader: TokenReader): FieldInitializer[] {
     const name = reader.expectName("initialValue");
     reader.expectSign(":=", "=", "an initial value is written `:=`", "initialValue");
     values.push({ name, value: parseExpression(reader), span: reader.since(name.span) });
-  } while (takeComma(reader));
+  } while (takeSeparatingComma(reader));
   reader.expect(")", "initialValue", "`,`");
   return values;
 }

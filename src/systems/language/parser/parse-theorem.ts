@@ -10,7 +10,7 @@ import {
   type WorkloadCall,
   type WorkloadStep,
 } from "../syntax/ast.ts";
-import { parseArguments, parseExpression, takeComma } from "./parse-expression.ts";
+import { parseArguments, parseExpression, takeSeparatingComma } from "./parse-expression.ts";
 import { joinSpans, type TokenReader } from "./token-reader.ts";
 
 /** `theorem name: claim over protocol given …;` */
@@ -23,7 +23,7 @@ export function parseTheorem(reader: TokenReader): Theorem {
   const given: GivenClauseItem[] = [];
   if (takeWord(reader, "given")) {
     do given.push(parseGiven(reader));
-    while (takeComma(reader));
+    while (takeSeparatingComma(reader));
   }
   const others = given.length > 0 ? ["`,`"] : [...(protocol === undefined ? ["`over`"] : []), "`given`"];
   reader.expect(";", "theorem", ...others);
@@ -72,7 +72,7 @@ function parseProtocol(reader: TokenReader): NonNullable<Theorem["protocol"]> {
   const bounds: BoundOrConstantSetting[] = [];
   if (reader.takeIf("(")) {
     do bounds.push(parseSetting(reader));
-    while (takeComma(reader));
+    while (takeSeparatingComma(reader));
     reader.expect(")", "overProtocol", "`,`");
   }
   return { name: { text: names.map(({ text }) => text).join("-"), span }, bounds };

@@ -4,15 +4,15 @@ import type { Method } from "../../../specifications/ado/ado-r.ts";
 import {
   type CondensedAdo,
   invocationsSincePull,
-  latestOwner,
+  latestAdoOwner,
   UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
 import type {
-  AdoForRemainingRights,
+  CondenseAdoForClientRights,
   InternedAdoOperations,
 } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import type { CompiledObject } from "../compile/flow.ts";
+import type { CompiledAdoObject } from "../compile/flow.ts";
 import { printFieldValues } from "../compile/print-state.ts";
 import { type OperationRequest, runRequestedMethod } from "../compile/run-procedure.ts";
 import { failValue, printValue, sameValue, unitValue, type Value } from "../compile/values.ts";
@@ -40,7 +40,7 @@ export type OperationAnswer = {
   /** What the line of its call says, if not `how`. */
   readonly brief?: () => readonly string[];
   readonly told?: string;
-} & ({ readonly value: Value; readonly after: AdoForRemainingRights } | { readonly broken: string });
+} & ({ readonly value: Value; readonly after: CondenseAdoForClientRights } | { readonly broken: string });
 
 /** Returns a function that gives an operation's possible answers of one kind. */
 export function possibleOperationAnswers(
@@ -67,11 +67,11 @@ function answersOfPull(
   { bounds, skipsTimes, spendsTimes }: CompiledTheorem,
   objects: InternedAdoOperations,
   me: number,
-  { type }: CompiledObject,
+  { type }: CompiledAdoObject,
   object: CondensedAdo,
 ): (kind: StepOrFaultKind) => OperationAnswer[] {
   const failing = bounds.fails === undefined ? "pullFails" : "fails";
-  const owner = latestOwner(object);
+  const owner = latestAdoOwner(object);
   const won = (kind: StepOrFaultKind, from: number, to: number): OperationAnswer[] =>
     objects.pulls(object, me, from, to).map(({ after, seen, at, skipped, owner: latest }) => {
       const how = () => {
@@ -86,7 +86,7 @@ function answersOfPull(
       };
       return { kind, value: seen as readonly Value[], after, how };
     });
-  const asItWas: AdoForRemainingRights = (use) => objects.condense(object, me, use);
+  const asItWas: CondenseAdoForClientRights = (use) => objects.condense(object, me, use);
   const skipping = (kind: StepOrFaultKind): OperationAnswer[] =>
     skipsTimes ? won(kind, 1, object.left) : [];
   const next = won("pull", 0, 1);
@@ -128,7 +128,7 @@ function answerOfInvoke(
   const isOver = methods !== undefined && invocationsSincePull(object, me) >= methods;
   const state = isOver ? undefined : objects.stateForNext(object, me);
   if (state === undefined) {
-    const after: AdoForRemainingRights = (use) => objects.condense(object, me, use);
+    const after: CondenseAdoForClientRights = (use) => objects.condense(object, me, use);
     const told = isOver
       ? methodLimitEventName(request.method)
       : answerEventName("invocation", request.method, failValue);
@@ -154,7 +154,7 @@ function answersOfPush(
   me: number,
   object: CondensedAdo,
 ): OperationAnswer[] {
-  const asItWas: AdoForRemainingRights = (use) => objects.condense(object, me, use);
+  const asItWas: CondenseAdoForClientRights = (use) => objects.condense(object, me, use);
   const won = objects.pushes(object, me).flatMap(({ after, seen, count }): OperationAnswer[] => {
     const value = seen as Value;
     // With unbounded times the tree is flattened, so the number of methods that led to an adopted state is unknown.

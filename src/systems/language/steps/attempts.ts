@@ -44,13 +44,13 @@ export interface ClientStepEffects {
   /** The object after the step; absent for a call without an operation. */
   readonly object?: { readonly index: number; readonly after: CondensedAdo } | undefined;
   /** The event for the history, if a call begins or ends. */
-  readonly event?: CallEvent | undefined;
+  readonly event?: CallBeginOrEndEvent | undefined;
   /** The names of the events that the step counts (see `account.ts`). */
   readonly told: readonly string[];
 }
 
 /** The beginning of a call, its end, or both at once. */
-export interface CallEvent {
+export interface CallBeginOrEndEvent {
   readonly me: number;
   /** The index of the call among the client's calls, from 0. */
   readonly call: number;
@@ -63,7 +63,7 @@ export interface CallEvent {
 /** The client's progress after an answer, and the event for the history. */
 interface Reaction {
   readonly progress: LocalComputationResult;
-  readonly event: CallEvent;
+  readonly event: CallBeginOrEndEvent;
 }
 
 /** Computes the outcomes of clients' intents. For one intent, equal answers lead to the same client state object. */
@@ -89,7 +89,7 @@ export class ClientStepEvaluator {
     if (intent.kind === "arrival")
       return (kind) => (kind === "arrive" ? this.#arrivals(client, intent, object!) : []);
     if (intent.kind !== "operation") {
-      const call = localCallOutcome(client, intent);
+      const call = operationFreeStepOutcome(client, intent);
       return (kind) => (kind === "call" ? [call] : []);
     }
     const answers = possibleOperationAnswers(this.#theorem, this.#objects, client, intent.request, object!);
@@ -158,7 +158,7 @@ export class ClientStepEvaluator {
       object,
     );
     const attempts = deliveries.map((delivery): ClientStepOutcome => {
-      const text = () => lateArrivalText(client, arrival);
+      const text = () => lateRequestArrivalText(client, arrival);
       if (delivery.kind === "fault")
         return { kind: "arrive", text, broken: runtimeErrorText(this.#theorem, delivery) };
       const { after, answer, isCommitted, commitsOthers } = delivery;
@@ -205,7 +205,7 @@ export class ClientStepEvaluator {
 }
 
 /** The attempt for a call that begins without an operation, or for an error before the next operation. */
-export function localCallOutcome(
+export function operationFreeStepOutcome(
   client: TheoremClient,
   intent: NextClientAction & { kind: "call" | "broken" },
 ): ClientStepOutcome {
@@ -231,17 +231,17 @@ export function stepRequestText(
 }
 
 /** The text of a step in which a late request arrives, such as `c1's lk.release() arrives late`. */
-export function lateArrivalText(client: TheoremClient, { request }: LateRequestArrival): string {
+export function lateRequestArrivalText(client: TheoremClient, { request }: LateRequestArrival): string {
   return `c${client.me}'s ${client.operationText(request)} arrives late`;
 }
 
 /** The history's event for a step that leads to `progress`. `began` is the call that begins with the step, if any. */
 export function historyEventOfStep(
   { me }: TheoremClient,
-  { call, procedure }: Pick<CallEvent, "call" | "procedure">,
+  { call, procedure }: Pick<CallBeginOrEndEvent, "call" | "procedure">,
   began: CompiledCall | undefined,
   progress: LocalComputationResult,
-): CallEvent {
+): CallBeginOrEndEvent {
   const ended = progress.kind === "moved" ? progress.ended : undefined;
   return {
     me,
@@ -265,7 +265,7 @@ export function buildClientStepOutcome(
     brief,
   }: {
     brief?: () => readonly string[];
-    event: CallEvent;
+    event: CallBeginOrEndEvent;
     object?: NonNullable<ClientStepEffects["object"]>;
     told?: string | undefined;
     /** The events for the object's fields that changed. */

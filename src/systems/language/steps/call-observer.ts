@@ -18,7 +18,7 @@ import type { CompiledAdo } from "../compile/flow.ts";
 import { printFieldValues } from "../compile/print-state.ts";
 import { adoAsSequentialObject, encodeSpecificationCall } from "../compile/specification.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
-import type { CallEvent } from "./attempts.ts";
+import type { CallBeginOrEndEvent } from "./attempts.ts";
 import type { ClientState } from "./client.ts";
 
 /** The states of the specification that explain the calls so far, or a message if none does. */
@@ -36,9 +36,9 @@ export class LinearizabilityObserver {
   readonly #ado: CompiledAdo;
   readonly #object: SequentialObject<readonly Value[]>;
   /** The interned events, by their JSON and by the identity of equal events. */
-  readonly #events = new Map<string | CallEvent, CallEvent>();
-  readonly #after = new Map<CallObserverState, Map<CallEvent | number, CallObserverState>>();
-  #lastEvent: CallEvent | undefined;
+  readonly #events = new Map<string | CallBeginOrEndEvent, CallBeginOrEndEvent>();
+  readonly #after = new Map<CallObserverState, Map<CallBeginOrEndEvent | number, CallObserverState>>();
+  #lastEvent: CallBeginOrEndEvent | undefined;
 
   constructor(ado: CompiledAdo) {
     this.#ado = ado;
@@ -46,23 +46,23 @@ export class LinearizabilityObserver {
     this.first = initialLinearizations(ado.initialStates);
   }
 
-  sees({ procedure }: CallEvent): boolean {
+  sees({ procedure }: CallBeginOrEndEvent): boolean {
     return this.#ado.methods.has(procedure);
   }
 
   /** The interned event that equals `event`; `undefined` if the observer ignores it. */
-  intern(event: CallEvent): CallEvent | undefined {
+  intern(event: CallBeginOrEndEvent): CallBeginOrEndEvent | undefined {
     return this.#ado.methods.has(event.procedure)
       ? getOrCreate(this.#events, event, () => getOrCreate(this.#events, JSON.stringify(event), () => event))
       : undefined;
   }
 
   /** Records the event of the current step. States hold no history, so `explain-calls.ts` replays a trace and collects these events. */
-  recordEvent(event: CallEvent | undefined): void {
+  recordEvent(event: CallBeginOrEndEvent | undefined): void {
     this.#lastEvent = event;
   }
 
-  get lastEvent(): CallEvent | undefined {
+  get lastEvent(): CallBeginOrEndEvent | undefined {
     return this.#lastEvent;
   }
 
@@ -73,7 +73,7 @@ export class LinearizabilityObserver {
   }
 
   /** The observer's state after an event. The result is cached by the event's identity. */
-  after(seen: CallObserverState, event: CallEvent): CallObserverState {
+  after(seen: CallObserverState, event: CallBeginOrEndEvent): CallObserverState {
     return this.#memo(seen, event, (known) => this.#observe(known, event));
   }
 
@@ -110,17 +110,21 @@ export class LinearizabilityObserver {
 
   #memo(
     seen: CallObserverState,
-    key: CallEvent | number,
+    key: CallBeginOrEndEvent | number,
     compute: (seen: Exclude<CallObserverState, string>) => CallObserverState,
   ): CallObserverState {
     if (typeof seen === "string") return seen;
-    const known = getOrCreate(this.#after, seen, () => new Map<CallEvent | number, CallObserverState>());
+    const known = getOrCreate(
+      this.#after,
+      seen,
+      () => new Map<CallBeginOrEndEvent | number, CallObserverState>(),
+    );
     return getOrCreate(known, key, () => compute(seen));
   }
 
   #observe(
     before: Exclude<CallObserverState, string>,
-    { me, call, procedure, began, ended }: CallEvent,
+    { me, call, procedure, began, ended }: CallBeginOrEndEvent,
   ): CallObserverState {
     let seen = before;
     if (began !== undefined)

@@ -12,7 +12,7 @@ import {
 import {
   analyzeObjectUses,
   concatenateObjectUses,
-  type PossibleObjectUse,
+  type ObjectUseBeforeNextPull,
   unionOfObjectUses,
 } from "../compile/ownership.ts";
 import {
@@ -130,9 +130,9 @@ export class TheoremClient {
   /** The names of the variables whose changes are counted: those that a predicate may read. */
   readonly #watched: readonly string[];
   readonly #remainingUses = new WeakMap<ClientState, readonly RemainingClientRights[]>();
-  readonly #uses = new Map<string, readonly (readonly PossibleObjectUse[])[]>();
+  readonly #uses = new Map<string, readonly (readonly ObjectUseBeforeNextPull[])[]>();
   /** For each number of finished calls, how the remaining calls may use each object. */
-  readonly #later: readonly (readonly PossibleObjectUse[])[];
+  readonly #later: readonly (readonly ObjectUseBeforeNextPull[])[];
 
   constructor(theorem: CompiledTheorem, options: TheoremClientOptions) {
     this.me = options.me;
@@ -320,7 +320,7 @@ export class TheoremClient {
     return this.#theorem.application.procedures.get(procedure)!;
   }
 
-  #usesAt(state: ClientState): readonly PossibleObjectUse[] {
+  #usesAt(state: ClientState): readonly ObjectUseBeforeNextPull[] {
     if (state.kind !== "calling")
       return this.#later[state.kind === "idle" ? state.call : this.#workload.length]!;
     const later = this.#later[state.call + 1]!;
@@ -329,9 +329,9 @@ export class TheoremClient {
       [state.at]!.map((use, object) => concatenateObjectUses(use, later[object]!));
   }
 
-  #usesByCall(): (readonly PossibleObjectUse[])[] {
-    const none: PossibleObjectUse = { mayInvoke: false, mayPush: false, mayEnd: false };
-    let later: readonly PossibleObjectUse[] = this.#theorem.application.objects.map(() => none);
+  #usesByCall(): (readonly ObjectUseBeforeNextPull[])[] {
+    const none: ObjectUseBeforeNextPull = { mayInvoke: false, mayPush: false, mayEnd: false };
+    let later: readonly ObjectUseBeforeNextPull[] = this.#theorem.application.objects.map(() => none);
     const all = [later];
     for (const alternatives of this.#workload.toReversed()) {
       const next = later;

@@ -5,7 +5,7 @@
  */
 
 import { Random } from "../../../base/random.ts";
-import { isSameData } from "../../../modelling/schema/plain/same.ts";
+import { isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
 import { type ControlFlowGraph, successorInstructions } from "../compile/control-flow-graph.ts";
 import type { ClientState, NextClientAction } from "./client.ts";
 import { type DryRunSimulator, type DryRunState, dryRunStateKey, pulledObjectIndex } from "./rehearsal.ts";
@@ -122,7 +122,7 @@ function attempt(
 }
 
 const hasSameObjects = (a: DryRunState, b: DryRunState): boolean =>
-  a.objects.every(({ committed }, i) => isSameData(committed, b.objects[i]!.committed));
+  a.objects.every(({ committed }, i) => isSameJsonValue(committed, b.objects[i]!.committed));
 
 const placeOf = (state: ClientState): string =>
   state.kind === "calling"

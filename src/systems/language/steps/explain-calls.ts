@@ -16,7 +16,7 @@ import {
   encodeSpecificationCall,
 } from "../compile/specification.ts";
 import { isAborted, isFail, printValue, type Value } from "../compile/values.ts";
-import type { CallEvent } from "./attempts.ts";
+import type { CallBeginOrEndEvent } from "./attempts.ts";
 import { callResultText, type LinearizabilityObserver, type StateReadByClaim } from "./call-observer.ts";
 
 const SPELLING: CallFormatter = {
@@ -52,8 +52,8 @@ function eventsOn(
   observer: LinearizabilityObserver,
   instance: Instance,
   { first, steps }: StepsToViolation,
-): CallEvent[] | undefined {
-  const events: CallEvent[] = [];
+): CallBeginOrEndEvent[] | undefined {
+  const events: CallBeginOrEndEvent[] = [];
   const forget = (): void => observer.recordEvent(undefined);
   let before = first;
   for (const { label, after } of steps) {
@@ -70,10 +70,13 @@ function eventsOn(
   return undefined;
 }
 
-const keyOf = ({ me, call }: CallEvent): string => `${me} ${call}`;
+const keyOf = ({ me, call }: CallBeginOrEndEvent): string => `${me} ${call}`;
 
 /** A call that gives up stays pending, and one that aborts is left out. */
-function operationsOf(specification: CompiledAdo, events: readonly CallEvent[]): Map<string, Operation> {
+function operationsOf(
+  specification: CompiledAdo,
+  events: readonly CallBeginOrEndEvent[],
+): Map<string, Operation> {
   const operations = new Map<string, Operation>();
   for (const [i, event] of events.entries()) {
     const { me, procedure, began, ended } = event;

@@ -6,7 +6,7 @@
 
 import type { Cluster, Leadership } from "../../../modelling/model/implementation.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import type { CompiledObject } from "../compile/flow.ts";
+import type { CompiledAdoObject } from "../compile/flow.ts";
 import { printFieldValues } from "../compile/print-state.ts";
 import { type OperationRequest, runRequestedMethod } from "../compile/run-procedure.ts";
 import { failValue, type Value } from "../compile/values.ts";
@@ -15,10 +15,10 @@ import { answerEventName, boundExhaustedEventName, methodLimitEventName } from "
 import { operationAnswerText, type StepOrFaultKind } from "./answers.ts";
 import {
   buildClientStepOutcome,
-  type CallEvent,
+  type CallBeginOrEndEvent,
   type ClientStepOutcome,
   historyEventOfStep,
-  localCallOutcome,
+  operationFreeStepOutcome,
   stepRequestText,
 } from "./attempts.ts";
 import type { LinearizabilityObserver, StateReadByClaim } from "./call-observer.ts";
@@ -34,7 +34,7 @@ import {
 import { ObjectPairCache } from "./memo.ts";
 
 /** An object of the program, and its cluster. */
-export interface ClusterBackedObject extends CompiledObject {
+export interface ClusterBackedObject extends CompiledAdoObject {
   readonly cluster: Cluster<unknown>;
 }
 
@@ -197,7 +197,7 @@ export class NetworkStepGenerator {
     return true;
   }
 
-  #settle(s: NetworkStateDraft, i: number, after: ClientState, event: CallEvent | undefined): void {
+  #settle(s: NetworkStateDraft, i: number, after: ClientState, event: CallBeginOrEndEvent | undefined): void {
     const client = this.#clients[i]!;
     s.clients[this.#names[i]!] = after;
     if (this.#observer && event !== undefined && this.#observer.sees(event)) {
@@ -258,7 +258,7 @@ export class NetworkStepGenerator {
   }
 
   #call(i: number, intent: NextClientAction & { kind: "call" | "broken" }): NetworkClientStep {
-    const made = localCallOutcome(this.#clients[i]!, intent);
+    const made = operationFreeStepOutcome(this.#clients[i]!, intent);
     return { text: made.text, client: i, attempt: made };
   }
 

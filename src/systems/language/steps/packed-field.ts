@@ -3,7 +3,7 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition, PackedAddress } from "../../../modelling/schema/drafts/layout.ts";
 import type { AnySchemaType, Scalar } from "../../../modelling/schema/drafts/type.ts";
-import type { RecordPlace } from "../../../modelling/schema/types/record.ts";
+import type { MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import { fieldAddress } from "../../../modelling/schema/types/record.ts";
 
 /** A field of the state that holds the number of a value. */
@@ -16,7 +16,7 @@ export class PackedField<V> {
 
   constructor({ root, address }: Instance, ...path: string[]) {
     const inner = (type: AnySchemaType, name: string): AnySchemaType =>
-      new Map((type as RecordPlace<object, unknown>).fields).get(name)!;
+      new Map((type as MutableRecordType<object, unknown>).fields).get(name)!;
     const { word, shift } = path.reduce<PackedAddress>(
       (at, name) => fieldAddress(at, name),
       address,

@@ -5,10 +5,10 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
+import type { PackedSuccessorGenerator } from "../../../modelling/model/packed-steps.ts";
 import type { CondensedAdo, RemainingClientRights } from "../../../specifications/ado/condensed.ts";
 import type { StepOrFaultKind } from "./answers.ts";
-import type { CallEvent } from "./attempts.ts";
+import type { CallBeginOrEndEvent } from "./attempts.ts";
 import type { CallObserverState } from "./call-observer.ts";
 import type { ClientState, LateRequestArrival, NextClientAction } from "./client.ts";
 import { addLateRequests } from "./late-requests.ts";
@@ -60,7 +60,7 @@ interface Offer {
   readonly correct: ((clientAfter: number) => number) | undefined;
 }
 
-export class PackedStepGenerator implements PackedSteps {
+export class PackedStepGenerator implements PackedSuccessorGenerator {
   readonly #moves: ProgramStepGenerator;
   readonly #objects: readonly PackedField<CondensedAdo>[];
   readonly #clients: readonly PackedField<ClientState>[];
@@ -71,7 +71,7 @@ export class PackedStepGenerator implements PackedSteps {
   readonly #crash: number;
   /** For each transition that is a fault, its counter and its budget. */
   readonly #budgets: readonly ({ readonly spent: PackedField<number>; readonly most: number } | undefined)[];
-  readonly #changes = new Map<string | CallEvent | number, Table<number>>();
+  readonly #changes = new Map<string | CallBeginOrEndEvent | number, Table<number>>();
   /** The steps in which a request arrives, by its client and its JSON. */
   readonly #arrivals = new Map<string, Offer["steps"]>();
   readonly #told = new Map<string, readonly string[]>();
@@ -102,7 +102,11 @@ export class PackedStepGenerator implements PackedSteps {
   }
 
   // The loops use indices, because most searches end before V8 has optimized iterators away.
-  expand(before: Int32Array, after: Int32Array, take: Parameters<PackedSteps["expand"]>[2]): void {
+  expand(
+    before: Int32Array,
+    after: Int32Array,
+    take: Parameters<PackedSuccessorGenerator["expand"]>[2],
+  ): void {
     if (this.#kept > MAX_STEP_CACHE_ENTRIES) this.#forget();
     for (let i = 0; i < this.#plans.length; i++) {
       const offers = this.#plans[i]!.at(before);
@@ -217,12 +221,12 @@ export class PackedStepGenerator implements PackedSteps {
     );
   }
 
-  #observe(event: CallEvent | number): Table<number> {
+  #observe(event: CallBeginOrEndEvent | number): Table<number> {
     return this.#change(event, this.#seen!, (seen) => this.#moves.seenAfter(seen, event));
   }
 
   #change<V>(
-    key: string | CallEvent | number,
+    key: string | CallBeginOrEndEvent | number,
     field: PackedField<V>,
     change: (value: V) => V,
   ): Table<number> {

@@ -4,7 +4,7 @@ import type { CondensedAdo, RemainingClientRights } from "../../../specification
 import { InternedAdoOperations } from "../../../specifications/ado/shared-objects.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { StepOrFaultKind } from "./answers.ts";
-import { type CallEvent, ClientStepEvaluator, type ClientStepOutcome } from "./attempts.ts";
+import { type CallBeginOrEndEvent, ClientStepEvaluator, type ClientStepOutcome } from "./attempts.ts";
 import { type CallObserverState, LinearizabilityObserver } from "./call-observer.ts";
 import type { ClientState, LateRequestArrival, NextClientAction, TheoremClient } from "./client.ts";
 import { ObjectPairCache } from "./memo.ts";
@@ -27,7 +27,7 @@ export interface ProgramStep {
   readonly client: readonly [index: number, after: ClientState];
   readonly seen: CallObserverState | undefined;
   /** The beginning or end of a call that has changed `seen`. */
-  readonly event: CallEvent | undefined;
+  readonly event: CallBeginOrEndEvent | undefined;
   /** The names of the events that the step counts. */
   readonly told: readonly string[];
 }
@@ -54,7 +54,7 @@ export interface ClientLocalStep {
   /** The other objects for which the move changes the client's remaining use, each with the new use. */
   readonly released: readonly (readonly [index: number, use: RemainingClientRights])[];
   /** The event for the observer: the beginning or end of a call, or the number of a client that crashes. */
-  readonly event: CallEvent | number | undefined;
+  readonly event: CallBeginOrEndEvent | number | undefined;
 }
 
 /** An array index for each kind, because V8 is slow to read properties whose names vary. */
@@ -153,7 +153,7 @@ export class ProgramStepGenerator {
   }
 
   /** The observer's state after an {@link ClientLocalStep.event}. */
-  seenAfter(seen: CallObserverState, event: CallEvent | number): CallObserverState {
+  seenAfter(seen: CallObserverState, event: CallBeginOrEndEvent | number): CallObserverState {
     return typeof event === "number"
       ? this.observer!.crashed(seen, event)
       : this.observer!.after(seen, event);

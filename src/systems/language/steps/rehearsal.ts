@@ -7,7 +7,7 @@ import {
   initialCondensedAdo,
   UNLIMITED_PULL_TIMES,
 } from "../../../specifications/ado/condensed.ts";
-import { type CompiledTheorem, withoutSkippedTimes } from "../compile/compile-theorem.ts";
+import { type CompiledTheorem, withConsecutivePullTimes } from "../compile/compile-theorem.ts";
 import { type ClientState, createTheoremClients, type NextClientAction } from "./client.ts";
 import { ObjectPairCache } from "./memo.ts";
 import { type ProgramStep, ProgramStepGenerator } from "./program-moves.ts";
@@ -39,7 +39,7 @@ export class DryRunSimulator {
 
   constructor(theorem: CompiledTheorem) {
     const clients = createTheoremClients(theorem);
-    this.#moves = new ProgramStepGenerator(withoutSkippedTimes(theorem), clients);
+    this.#moves = new ProgramStepGenerator(withConsecutivePullTimes(theorem), clients);
     this.#intents = clients.map(() => new Map());
   }
 

@@ -5,7 +5,12 @@ import type { SourceLine, StepSummarizer, StepSummary } from "../../../modelling
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { Value } from "../compile/values.ts";
 import { errorAt } from "../syntax/errors.ts";
-import { type ClientStepOutcome, lateArrivalText, localCallOutcome, stepRequestText } from "./attempts.ts";
+import {
+  type ClientStepOutcome,
+  lateRequestArrivalText,
+  operationFreeStepOutcome,
+  stepRequestText,
+} from "./attempts.ts";
 import { describeValueChanges, printCallBriefly } from "./brief-values.ts";
 import type { StateReadByClaim } from "./call-observer.ts";
 import type { ClientState, NextClientAction, TheoremClient } from "./client.ts";
@@ -76,7 +81,7 @@ function moveOf(
   // A step of the protocol moves a client only by letting it win an election.
   if (taken === undefined) return JSON.stringify(before) === JSON.stringify(after) ? undefined : { place };
   const text = taken.text();
-  const arrival = client.arrivals(before).find((one) => text.startsWith(lateArrivalText(client, one)));
+  const arrival = client.arrivals(before).find((one) => text.startsWith(lateRequestArrivalText(client, one)));
   if (arrival !== undefined) {
     const { request } = arrival;
     return {
@@ -90,7 +95,7 @@ function moveOf(
       const asked = stepRequestText(client, intent);
       if (text.startsWith(`${asked} `))
         return operationOf(theorem, client, intent, text.slice(asked.length), taken);
-    } else if (intent.kind === "call" && localCallOutcome(client, intent).text() === text) {
+    } else if (intent.kind === "call" && operationFreeStepOutcome(client, intent).text() === text) {
       const cause = `calls ${text.slice(`c${client.me}: `.length)}`;
       const { procedure, arguments: given } = intent.began;
       return {

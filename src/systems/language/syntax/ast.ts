@@ -338,7 +338,7 @@ export type GivenClauseItem =
     };
 
 /** The largest value of `times = …`. */
-export const MAX_TIMES_BOUND = 16;
+export const MAX_LOGICAL_TIMES = 16;
 
 /** `clients = 2`, a bound or a constant of the application. */
 export interface BoundOrConstantSetting {

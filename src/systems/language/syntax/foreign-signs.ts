@@ -1,5 +1,5 @@
 /** The signs of other languages, and ours for each. None of them occurs in a valid program. */
-export const foreignOperatorReplacements: ReadonlyMap<string, string> = new Map([
+export const otherLanguageOperatorFixes: ReadonlyMap<string, string> = new Map([
   ["===", "=="],
   ["!==", "!="],
   ["<>", "!="],
@@ -28,7 +28,7 @@ export const foreignOperatorReplacements: ReadonlyMap<string, string> = new Map(
 ]);
 
 /** Other quotes than `"`, each with those that close it. */
-export const foreignQuotePairs: ReadonlyMap<string, string> = new Map([
+export const otherLanguageQuotePairs: ReadonlyMap<string, string> = new Map([
   ["“", '“”"'],
   ["”", '“”"'],
   ["„", '“”"'],

@@ -2,7 +2,7 @@
 
 import type { Span } from "./ast.ts";
 import type { ReportError } from "./errors.ts";
-import { compoundAssignments, foreignOperatorReplacements, foreignQuotePairs } from "./foreign-signs.ts";
+import { compoundAssignments, otherLanguageOperatorFixes, otherLanguageQuotePairs } from "./foreign-signs.ts";
 import { operatorsAndPunctuation, reservedWords, type Token } from "./tokens.ts";
 
 /** The result of tokenizing a text. */
@@ -22,7 +22,7 @@ const escapeRegExp = (text: string): string => text.replace(/[^\w\s]/g, "\\$&");
 const everySign = [
   ...operatorsAndPunctuation,
   "…",
-  ...foreignOperatorReplacements.keys(),
+  ...otherLanguageOperatorFixes.keys(),
   ...compoundAssignments,
 ].sort((a, b) => b.length - a.length);
 
@@ -146,7 +146,7 @@ class Lexer {
   #readString(): boolean {
     const source = this.#source;
     const quote = source[this.#at]!;
-    const closing = quote === '"' ? quote : foreignQuotePairs.get(quote);
+    const closing = quote === '"' ? quote : otherLanguageQuotePairs.get(quote);
     if (closing === undefined || this.#unclosed.get(quote) === this.#line) return false;
     let end = this.#at + 1;
     while (end < source.length && !isLineBreak(source.charCodeAt(end)) && !closing.includes(source[end]!)) {
@@ -195,7 +195,7 @@ class Lexer {
   #readSign(): boolean {
     const text = this.#match(sign);
     if (text === undefined) return false;
-    const meant = foreignOperatorReplacements.get(text);
+    const meant = otherLanguageOperatorFixes.get(text);
     if (meant !== undefined) {
       this.#report(this.#spanHere(text.length), `\`${text}\` is no operator`, `write \`${meant}\``);
     }

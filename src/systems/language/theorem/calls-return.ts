@@ -4,7 +4,7 @@ import type { Action, Fairness, Vocabulary } from "../../../modelling/model/mode
 import type { LivenessProperty } from "../../../modelling/model/property.ts";
 import { node, range } from "../../../modelling/schema/schema.ts";
 import { pushableCaches } from "../../../specifications/ado/ado-21.ts";
-import { type CondensedAdo, latestOwner, refillPullTimes } from "../../../specifications/ado/condensed.ts";
+import { type CondensedAdo, latestAdoOwner, refillPullTimes } from "../../../specifications/ado/condensed.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
 import type { StepOrFaultKind } from "../steps/answers.ts";
 import type { StateReadByClaim } from "../steps/call-observer.ts";
@@ -60,7 +60,7 @@ const always = (): boolean => true;
 
 /** Whether this pull makes its client the owner of the latest time. */
 const becomesOwner = ({ client, objects: [pulled] }: ProgramStep): boolean =>
-  latestOwner(pulled![1]) === client[0] + 1;
+  latestAdoOwner(pulled![1]) === client[0] + 1;
 
 /** Whether the client of a push has something that it may commit. */
 const canCommit = ({ client, objects: [pushed] }: ProgramStep, { objects }: ProgramStateParts): boolean =>

@@ -12,7 +12,7 @@ const EMPTY: AdoCacheTree = { caches: [], log: [], answers: [] };
  * Draws the committed state and all that can still commit: the rounds and methods after the last commit, and the methods
  * that leaders have invoked but not sent. `part` is the state of the cluster, which serves so many `clients`.
  */
-export function drawClusterObject(
+export function drawClusterBackedObject(
   { name, type, cluster }: ClusterBackedObject,
   { part, ledger, clients }: { part: unknown; ledger: InvocationLedger; clients: number },
 ): AdoObjectDrawing {

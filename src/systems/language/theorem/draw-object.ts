@@ -2,7 +2,7 @@
 
 import type { AdoCacheDrawing, AdoObjectDrawing } from "../../../modelling/model/property.ts";
 import { cacheTime, parentCacheId } from "../../../specifications/ado/ado-21.ts";
-import { type CondensedAdo, latestOwner } from "../../../specifications/ado/condensed.ts";
+import { type CondensedAdo, latestAdoOwner } from "../../../specifications/ado/condensed.ts";
 import { printFieldValues } from "../compile/print-state.ts";
 import type { Value } from "../compile/values.ts";
 
@@ -19,7 +19,7 @@ export function drawAdoObject(
   object: CondensedAdo,
 ): AdoObjectDrawing {
   const { committed, ado } = object;
-  const owner = latestOwner(object);
+  const owner = latestAdoOwner(object);
   const caches: AdoCacheDrawing[] = [];
   const cache = (id: string, parent: string, rest: Pick<AdoCacheDrawing, "kind" | "label">): void => {
     const client = clientOf(id);

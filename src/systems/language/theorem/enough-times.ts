@@ -14,7 +14,7 @@ import {
 } from "../steps/calls-in-turn.ts";
 import { hasEndlessRetries, invokesInLoop } from "../steps/endless-retries.ts";
 import { DryRunSimulator, type DryRunState } from "../steps/rehearsal.ts";
-import { MAX_TIMES_BOUND } from "../syntax/ast.ts";
+import { MAX_LOGICAL_TIMES } from "../syntax/ast.ts";
 import { isLivenessClaim } from "./calls-return.ts";
 
 /**
@@ -28,7 +28,7 @@ const OPEN_TIMES = 2;
  * it is the times that the calls take one after another, plus one for a retry and one for each answer that may be lost.
  * A late request takes no time, and neither does the attempt that sent it.
  */
-export function defaultTimesBound(theorem: CompiledTheorem, budgets: Assignments = {}): number {
+export function defaultLogicalTimesBound(theorem: CompiledTheorem, budgets: Assignments = {}): number {
   const { claim, bounds, showsLatePulls } = theorem;
   if (isLivenessClaim(claim)) return OPEN_TIMES;
   const { fails = bounds.fails, lost = bounds.lost } = budgets;
@@ -46,7 +46,7 @@ export function defaultTimesBound(theorem: CompiledTheorem, budgets: Assignments
     (most, one) => Math.max(most, timesOf(one)),
     isStuck ? callCount(theorem) : 1,
   );
-  return Math.min(MAX_TIMES_BOUND, needed + 1 + lost);
+  return Math.min(MAX_LOGICAL_TIMES, needed + 1 + lost);
 }
 
 /** The ways to run the calls one after another. Calls may overlap only if they cannot all end otherwise, as at a barrier. */
@@ -71,7 +71,7 @@ interface Supply extends ConsumableBound {
 }
 
 /** A warning if the calls cannot succeed one after another within `supply`, although they can with more. */
-export function timesBoundTooLowWarnings(theorem: CompiledTheorem, supply: Supply): string[] {
+export function tooFewLogicalTimesWarnings(theorem: CompiledTheorem, supply: Supply): string[] {
   const { bound, value, ownerOf } = supply;
   const nextTime: NextPullTime = (latest, client) =>
     ownerOf === undefined || ownerOf(latest + 1) === client ? latest + 1 : nextTime(latest + 1, client);

@@ -38,8 +38,8 @@ import { type ObjectStateReader, programStepSummarizer } from "../steps/step-sum
 import { actionsForStepKinds, isObjectUsedByWorkload, stepKindsOf } from "../steps/workload.ts";
 import { isLivenessClaim } from "./calls-return.ts";
 import { theoremProperties } from "./claim.ts";
-import { drawClusterObject } from "./draw-cluster-object.ts";
-import { timesBoundTooLowWarnings } from "./enough-times.ts";
+import { drawClusterBackedObject } from "./draw-cluster-object.ts";
+import { tooFewLogicalTimesWarnings } from "./enough-times.ts";
 import { attachGeneratedProgramParts } from "./program-parts.ts";
 
 type Protocol = NonNullable<CompiledTheorem["protocol"]>;
@@ -164,7 +164,7 @@ export function theoremOverProtocolSystem(
       objects: (s: NetworkStateDraft) =>
         sites.map((site) => {
           const { name } = site;
-          return drawClusterObject(site, {
+          return drawClusterBackedObject(site, {
             part: s.objects[name],
             ledger: s.ledgers[name]!,
             clients: clients.length,
@@ -174,7 +174,7 @@ export function theoremOverProtocolSystem(
       shortfalls() {
         const { supply } = sites[0]?.cluster ?? {};
         const known = supplies.find(({ bound }) => bound === supply?.bound);
-        return known === undefined ? [] : timesBoundTooLowWarnings(theorem, { ...known, ...supply });
+        return known === undefined ? [] : tooFewLogicalTimesWarnings(theorem, { ...known, ...supply });
       },
       warnings: theorem.warnings,
     };

@@ -3,7 +3,7 @@
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import { type Bound, BoundsError, type Model } from "../../../modelling/model/model.ts";
 import type { CompiledTheorem } from "../compile/compile-theorem.ts";
-import { MAX_TIMES_BOUND } from "../syntax/ast.ts";
+import { MAX_LOGICAL_TIMES } from "../syntax/ast.ts";
 
 /** What a run asks of a theorem beyond its text. Runs with equal settings share a model. */
 export interface TheoremSettings {
@@ -87,11 +87,11 @@ export function compiledInBounds(
   };
 }
 
-export function timesBound({ application }: CompiledTheorem, times: number): Bound {
+export function logicalTimesBound({ application }: CompiledTheorem, times: number): Bound {
   return {
     default: times,
     min: 1,
-    max: MAX_TIMES_BOUND,
+    max: MAX_LOGICAL_TIMES,
     about: `logical times of each object of ${application.name}`,
   };
 }

@@ -30,7 +30,7 @@ export class StatePartType<V> extends InternedType<V> {
  * The type of the state's field for an object. Objects of one ADO share it, and so share their interned values. If the clients
  * `ids` are interchangeable, `restate` renames them in the object's states.
  */
-export function objectPartType(
+export function adoObjectStatePartType(
   { fields }: CompiledAdo,
   first: CondensedAdo,
   objects: InternedAdoOperations,

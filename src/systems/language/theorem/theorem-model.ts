@@ -22,7 +22,7 @@ import {
 import {
   type CompiledTheorem,
   restoreOmittedSteps,
-  withoutSkippedTimes,
+  withConsecutivePullTimes,
 } from "../compile/compile-theorem.ts";
 import { toleratesLateAnswers } from "../compile/late-answers.ts";
 import { printAdoState } from "../compile/print-state.ts";
@@ -43,16 +43,16 @@ import {
   workloadSendsRequests,
 } from "../steps/workload.ts";
 import { workloadCoverageNotes } from "../steps/workload-gaps.ts";
-import { MAX_TIMES_BOUND } from "../syntax/ast.ts";
+import { MAX_LOGICAL_TIMES } from "../syntax/ast.ts";
 import { ProgramError } from "../syntax/errors.ts";
 import { fairActions, isLivenessClaim, replenishLogicalTimes } from "./calls-return.ts";
 import { type ClaimStateQueries, theoremProperties } from "./claim.ts";
 import { drawAdoObject } from "./draw-object.ts";
-import { defaultTimesBound, timesBoundTooLowWarnings } from "./enough-times.ts";
+import { defaultLogicalTimesBound, tooFewLogicalTimesWarnings } from "./enough-times.ts";
 import { protocolBounds, theoremOverProtocolSystem } from "./network-model.ts";
 import { attachGeneratedProgramParts } from "./program-parts.ts";
-import { compiledInBounds, type TheoremSettings, theoremSettingsOf, timesBound } from "./settings.ts";
-import { clientRenaming, objectPartType, StatePartType } from "./state-part-types.ts";
+import { compiledInBounds, logicalTimesBound, type TheoremSettings, theoremSettingsOf } from "./settings.ts";
+import { adoObjectStatePartType, clientRenaming, StatePartType } from "./state-part-types.ts";
 
 const NOTHING_IS_LATE =
   "no request can be late: only calls with `?`, `+` or `!!` send one, and the clients make none";
@@ -113,7 +113,7 @@ function modelWith(stated: CompiledTheorem, settings: TheoremSettings, over: Ove
   }
   const times =
     theorem.bounds.times ??
-    (settings.times === "chosen" ? defaultTimesBound(theorem, settings.budgets) : settings.times && 1);
+    (settings.times === "chosen" ? defaultLogicalTimesBound(theorem, settings.budgets) : settings.times && 1);
   const isBounded = times !== undefined && times !== UNLIMITED_PULL_TIMES;
   const whole = restoreOmittedSteps(theorem);
   return model<string>({
@@ -126,9 +126,9 @@ function modelWith(stated: CompiledTheorem, settings: TheoremSettings, over: Ove
       const names = theorem.clientNames();
       return typeof names === "string" ? names : undefined;
     },
-    bounds: { ...fixed, ...(isBounded && { times: timesBound(theorem, times) }) },
+    bounds: { ...fixed, ...(isBounded && { times: logicalTimesBound(theorem, times) }) },
     system: (bounds, budgets = {}) =>
-      theoremSystem(theorem, bounds.times ?? times ?? defaultTimesBound(theorem, budgets), budgets),
+      theoremSystem(theorem, bounds.times ?? times ?? defaultLogicalTimesBound(theorem, budgets), budgets),
   });
 }
 
@@ -169,7 +169,7 @@ function theoremSystem(
   const clients = createTheoremClients(theorem);
   const budget = { fails: bounds.fails ?? 0, lost: bounds.lost, late: bounds.late, ...budgets };
   const moves = new ProgramStepGenerator(
-    times === UNLIMITED_PULL_TIMES ? withoutSkippedTimes(theorem) : theorem,
+    times === UNLIMITED_PULL_TIMES ? withConsecutivePullTimes(theorem) : theorem,
     clients,
     budget.fails > 0,
   );
@@ -184,7 +184,7 @@ function theoremSystem(
   const objectTypes = new Map(
     application.objects.map(({ name, type }, i) => {
       const restate = restatesOf?.(name);
-      return [type, objectPartType(type, firstObjects[0]![i]!, moves.objects, ids, restate)];
+      return [type, adoObjectStatePartType(type, firstObjects[0]![i]!, moves.objects, ids, restate)];
     }),
   );
   const clientNames = clients.map(({ me }) => `c${me}`);
@@ -219,7 +219,7 @@ function theoremSystem(
   const { read, write } = generateStatePartsAccessor<Draft>(objectNames, clientNames, observer !== undefined);
   // A pull that wastes times helps no call to return, unless a client can tell that it has pulled late.
   const returning = new ReturnReachabilitySearch(
-    theorem.showsLatePulls ? moves : new ProgramStepGenerator(withoutSkippedTimes(theorem), clients),
+    theorem.showsLatePulls ? moves : new ProgramStepGenerator(withConsecutivePullTimes(theorem), clients),
   );
   // A fault with a budget of 0 has no counter.
   const left = (s: Draft, fault: keyof RemainingFaultBudgets) =>
@@ -238,7 +238,7 @@ function theoremSystem(
     write(s, isLiveness ? replenishLogicalTimes(move, times) : move);
   };
 
-  const supply = { bound: "times", value: times, max: MAX_TIMES_BOUND };
+  const supply = { bound: "times", value: times, max: MAX_LOGICAL_TIMES };
   const possible = stepKindsOf(theorem);
   const made = system(fields, (words) => {
     const { action, fault, chosen } = words as unknown as Vocabulary<Draft>;
@@ -309,7 +309,7 @@ function theoremSystem(
           : summarizeTheoremCoverage(theorem, [supply], told),
       // These warnings are about times that run out, which never happens under a liveness claim.
       ...(!isLiveness && {
-        shortfalls: () => (times === UNLIMITED_PULL_TIMES ? [] : timesBoundTooLowWarnings(theorem, supply)),
+        shortfalls: () => (times === UNLIMITED_PULL_TIMES ? [] : tooFewLogicalTimesWarnings(theorem, supply)),
       }),
       // Prefer traces with few faults and times. One that wastes them would suggest that the violation depends on it.
       cost(state) {

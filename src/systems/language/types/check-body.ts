@@ -10,7 +10,7 @@ import type {
 } from "../syntax/ast.ts";
 import { assignedNames, expressionsIn, statementsIn } from "../syntax/visit.ts";
 import type { TypeCheckerState } from "./checker-state.ts";
-import { conditionHint, expectExpressionType, inferElementType, inferType } from "./infer.ts";
+import { booleanConditionHint, expectExpressionType, inferElementType, inferType } from "./infer.ts";
 import { type NameScope, resolveNameInScope } from "./scope.ts";
 import type { CallSignature } from "./typed.ts";
 import { boolType, intType, nothingType, type Type } from "./types.ts";
@@ -74,13 +74,27 @@ function checkStatement(body: Body, statement: Statement, isInLoop: boolean): vo
       return;
     case "if":
       for (const branch of statement.branches) {
-        expectExpressionType(checking, scope, branch.condition, boolType, "a condition", conditionHint);
+        expectExpressionType(
+          checking,
+          scope,
+          branch.condition,
+          boolType,
+          "a condition",
+          booleanConditionHint,
+        );
         checkStatements(body, branch.body, isInLoop);
       }
       checkStatements(body, statement.otherwise ?? [], isInLoop);
       return;
     case "while":
-      expectExpressionType(checking, scope, statement.condition, boolType, "a condition", conditionHint);
+      expectExpressionType(
+        checking,
+        scope,
+        statement.condition,
+        boolType,
+        "a condition",
+        booleanConditionHint,
+      );
       checkStatements(body, statement.body, true);
       return;
     case "for-range":
@@ -131,7 +145,7 @@ function checkAssertion({ checking, scope }: Body, condition: Expression): void 
   );
   if (acting !== undefined)
     checking.error(acting.span, "an assertion makes no calls", "assign the answer to a local first");
-  expectExpressionType(checking, scope, condition, boolType, "an assertion", conditionHint);
+  expectExpressionType(checking, scope, condition, boolType, "an assertion", booleanConditionHint);
 }
 
 function checkHint(
@@ -159,7 +173,7 @@ export function typeCheckInvariant(
     predicate,
     boolType,
     "an invariant",
-    conditionHint,
+    booleanConditionHint,
   );
 }
 

@@ -6,7 +6,7 @@ import {
   type Expression,
   type GivenClauseItem,
   type IdentifierWithSpan,
-  MAX_TIMES_BOUND,
+  MAX_LOGICAL_TIMES,
   type Theorem,
   type WorkloadCall,
 } from "../syntax/ast.ts";
@@ -14,7 +14,7 @@ import { countPhrase, type TypeCheckerState } from "./checker-state.ts";
 import { expectExpressionType, inferType } from "./infer.ts";
 import { instantiateMethodSignature, typeCheckArguments } from "./infer-call.ts";
 import { constantScope, type NameScope } from "./scope.ts";
-import { type CallSignature, type TypedAdo, type TypedDapp, takesObjects } from "./typed.ts";
+import { type CallSignature, hasObjectParameter, type TypedAdo, type TypedDapp } from "./typed.ts";
 import { type AdoInstantiation, boolType, intType, type Type, typeName } from "./types.ts";
 
 /** The bounds that every theorem may give. */
@@ -225,7 +225,7 @@ function checkCount(checking: TypeCheckerState, setting: BoundOrConstantSetting)
 /** The error message if a bound or a size cannot have this value, and otherwise `undefined`. */
 export function boundValueErrorMessage(name: string, value: number): string | undefined {
   const least = ["clients", "times", "calls"].includes(name) ? 1 : 0;
-  const most = name === "times" ? MAX_TIMES_BOUND : Number.POSITIVE_INFINITY;
+  const most = name === "times" ? MAX_LOGICAL_TIMES : Number.POSITIVE_INFINITY;
   if (value >= least && value <= most) return undefined;
   const range = most < Number.POSITIVE_INFINITY ? `from ${least} to ${most}` : `of at least ${least}`;
   return `\`${name}\` must be a number ${range}`;
@@ -286,7 +286,7 @@ function checkCalls(
       checking.unknown(span, `${what} of ${subject.name.text}`, text, known, `it has ${known.join(", ")}`);
       return undefined;
     }
-    if (takesObjects(signature)) {
+    if (hasObjectParameter(signature)) {
       const hint = "call it from a procedure that takes values only, and that one here";
       checking.error(span, `\`${text}\` takes an object, which only procedures have`, hint);
       return undefined;

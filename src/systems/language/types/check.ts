@@ -27,10 +27,10 @@ import { basicTypes, TypeCheckerState } from "./checker-state.ts";
 import { sortConstantsTopologically } from "./constants.ts";
 import { mayEvaluateToFail, namesThatMayFail } from "./failing.ts";
 import { expectExpressionType, inferType } from "./infer.ts";
-import { harmfulMismatches } from "./late-mismatches.ts";
+import { harmfulTypeMismatches } from "./late-mismatches.ts";
 import { pushResultTypesOf } from "./push-answers.ts";
 import { constantScope, type NameScope } from "./scope.ts";
-import type { CallSignature, TypedAdo, TypedDapp, TypedObject, TypedProgram } from "./typed.ts";
+import type { CallSignature, TypedAdo, TypedDapp, TypedObjectParameter, TypedProgram } from "./typed.ts";
 import type { AdoInstantiation, Type } from "./types.ts";
 
 export interface TypeCheckResult {
@@ -77,7 +77,7 @@ export function typeCheckProgram(program: Program, client?: Type): TypeCheckResu
     mismatches,
     warnings: [],
   };
-  const harmful = harmfulMismatches(typed);
+  const harmful = harmfulTypeMismatches(typed);
   const wrong = [...errors, ...checking.errors, ...[...harmful].map(({ warning }) => warning)];
   const doubtful = mismatches.filter((one) => !harmful.has(one)).map(({ warning }) => warning);
   // A hidden type may be the cause of the errors, so it is listed with them.
@@ -224,7 +224,7 @@ function signatureOf(
 
 function checkDapp(checking: TypeCheckerState, dapp: DappDeclaration): TypedDapp {
   checking.caller = dapp;
-  const objects = new Map<string, TypedObject>();
+  const objects = new Map<string, TypedObjectParameter>();
   for (const object of dapp.objects) {
     const instance = checking.instanceOf(object.type);
     if (instance === undefined) continue;

@@ -6,7 +6,7 @@ import { errorAt, type LanguageError } from "../syntax/errors.ts";
 import type { DeclarationsByName } from "../syntax/names.ts";
 import type {
   CallSignature,
-  LateMismatch,
+  LateTypeMismatch,
   ObjectFamilyMember,
   PushResultTypes,
   TypedAdo,
@@ -45,7 +45,7 @@ export class TypeCheckerState {
   caller: TypeVariableUse["caller"];
   readonly errors: LanguageError[] = [];
   readonly warnings: Warning[] = [];
-  readonly mismatches: LateMismatch[] = [];
+  readonly mismatches: LateTypeMismatch[] = [];
   /** The members of families named since they were last taken out. */
   readonly members: ObjectFamilyMember[] = [];
   /** The type of the numbers of clients. */
@@ -99,7 +99,7 @@ export class TypeCheckerState {
     if (message !== undefined) this.error(at, message, hint);
   }
 
-  /** Like `expect`, for a part whose whole may have got its type after the use. `harmfulMismatches` judges a mismatch. */
+  /** Like `expect`, for a part whose whole may have got its type after the use. `harmfulTypeMismatches` judges a mismatch. */
   expectPart(at: Span, found: Type, wanted: Type, of: string): void {
     const message = this.#unify(found, wanted, of);
     if (message !== undefined)

@@ -65,6 +65,6 @@ const parts: ReadonlyMap<string, string> = new Map([
   ),
 ]);
 
-export const foreignValueHint = (name: string): string | undefined => values.get(name);
-export const foreignFunctionHint = (name: string): string | undefined => functions.get(name);
-export const foreignMemberHint = (name: string): string | undefined => parts.get(name);
+export const otherLanguageValueHint = (name: string): string | undefined => values.get(name);
+export const otherLanguageFunctionHint = (name: string): string | undefined => functions.get(name);
+export const otherLanguageMemberHint = (name: string): string | undefined => parts.get(name);

@@ -10,7 +10,7 @@ import { type InferSubexpression, type NameScope, resolveNameInScope } from "./s
 import { boolType, intType, requestType, type Type } from "./types.ts";
 
 /** The type of `expression` if it is a ghost, which it is then marked as. */
-export function inferGhost(
+export function inferGhostExpressionType(
   checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
@@ -75,7 +75,7 @@ function typeOfFunction(
 }
 
 /** What a quantifier's variable stands for, if it ranges over `int`, `string`, `request`, `pending` or `pending(method)`. */
-export function inferGhostDomain(
+export function inferGhostDomainType(
   checking: TypeCheckerState,
   scope: NameScope,
   domain: Expression,

@@ -4,7 +4,11 @@ import { didYouMean } from "../../../base/suggestion.ts";
 import type { Expression, OperationCall, Span } from "../syntax/ast.ts";
 import { builtInFunctionNames, builtInOperations } from "../syntax/names.ts";
 import { countPhrase, type TypeCheckerState } from "./checker-state.ts";
-import { foreignFunctionHint, foreignMemberHint, foreignValueHint } from "./foreign-names.ts";
+import {
+  otherLanguageFunctionHint,
+  otherLanguageMemberHint,
+  otherLanguageValueHint,
+} from "./foreign-names.ts";
 import { type InferSubexpression, type NameScope, resolveNameInScope } from "./scope.ts";
 import type { CallSignature, TypedAdo } from "./typed.ts";
 import { type AdoInstantiation, intType, nothingType, type Type, typeName } from "./types.ts";
@@ -30,7 +34,7 @@ export function inferFunctionCallType(
   if (scope.place === "method") {
     const hint =
       "a method is a function of the object's state and its arguments; only hash, len and the are there";
-    const meant = foreignFunctionHint(text) ?? didYouMean(text, builtInFunctionNames);
+    const meant = otherLanguageFunctionHint(text) ?? didYouMean(text, builtInFunctionNames);
     checking.error(span, `a method cannot call \`${text}\``, meant ?? hint);
   } else {
     const known = [...builtInFunctionNames, ...(scope.place === "procedure" ? scope.procedures.keys() : [])];
@@ -39,7 +43,7 @@ export function inferFunctionCallType(
       "function or procedure",
       text,
       known,
-      foreignFunctionHint(text) ?? "operations are called on an object: `o.m(…)!`",
+      otherLanguageFunctionHint(text) ?? "operations are called on an object: `o.m(…)!`",
     );
   }
   return checking.unifier.fresh();
@@ -137,11 +141,11 @@ function reportPart(
   { object, operation, span }: OperationCall,
 ): boolean {
   if (object.kind === "name" && !object.isOwn && resolveNameInScope(checking, scope, object) === undefined) {
-    const foreign = foreignValueHint(object.name);
+    const foreign = otherLanguageValueHint(object.name);
     if (foreign !== undefined) checking.error(object.span, `there is no \`${object.name}\``, foreign);
     return foreign !== undefined;
   }
-  const hint = foreignMemberHint(operation.text);
+  const hint = otherLanguageMemberHint(operation.text);
   const place = object.kind === "name" ? resolveNameInScope(checking, scope, object)?.type : undefined;
   const known = place && checking.unifier.look(place);
   if (hint === undefined || known === undefined || (known.kind !== "map" && known.kind !== "string"))

@@ -4,13 +4,13 @@ import { didYouMean } from "../../../base/suggestion.ts";
 import type { Expression, IdentifierWithSpan } from "../syntax/ast.ts";
 import { builtInClientFlags } from "../syntax/names.ts";
 import { countPhrase, type TypeCheckerState } from "./checker-state.ts";
-import { foreignMemberHint } from "./foreign-names.ts";
+import { otherLanguageMemberHint } from "./foreign-names.ts";
 import { pushResultTupleType } from "./push-answers.ts";
 import type { InferSubexpression, NameScope } from "./scope.ts";
 import { boolType, intType, type Type, typeName } from "./types.ts";
 
 /** `Tx { ts: 1, decision: COMMIT }`: every field, each once. */
-export function inferRecord(
+export function inferRecordLiteralType(
   checking: TypeCheckerState,
   record: Expression & { kind: "record" },
   inferPart: InferSubexpression,
@@ -43,7 +43,7 @@ export function inferRecord(
 
 /** `tx.decision` of a record; `s.owner` of a pulled state; in a predicate also `lk.owner` of an object and `c.ts` of a
  *  client. */
-export function inferField(
+export function inferFieldAccessType(
   checking: TypeCheckerState,
   scope: NameScope,
   field: Expression & { kind: "field" },
@@ -146,11 +146,11 @@ function settleState(
 
 function fieldHint({ kind }: Type, name: string): string | undefined {
   if (kind === "option") return "take its value with `the(…)`";
-  return kind === "map" || kind === "string" ? foreignMemberHint(name) : undefined;
+  return kind === "map" || kind === "string" ? otherLanguageMemberHint(name) : undefined;
 }
 
 /** `pair[0]` of a tuple by a number, `kv[k]` of a map by a key. */
-export function inferIndex(
+export function inferIndexAccessType(
   checking: TypeCheckerState,
   index: Expression & { kind: "index" },
   inferPart: InferSubexpression,

@@ -2,18 +2,18 @@
 
 import type { Expression, Span } from "../syntax/ast.ts";
 import type { TypeCheckerState } from "./checker-state.ts";
-import { foreignValueHint } from "./foreign-names.ts";
-import { inferGhost, inferGhostDomain } from "./ghosts.ts";
+import { otherLanguageValueHint } from "./foreign-names.ts";
+import { inferGhostDomainType, inferGhostExpressionType } from "./ghosts.ts";
 import { inferFunctionCallType, inferOperationCallType } from "./infer-call.ts";
-import { inferField, inferIndex, inferRecord } from "./infer-parts.ts";
+import { inferFieldAccessType, inferIndexAccessType, inferRecordLiteralType } from "./infer-parts.ts";
 import {
-  type AllowedOperand,
+  type AllowedOperandKind,
   type InferSubexpression,
   type NameScope,
   namesInScope,
   resolveNameInScope,
 } from "./scope.ts";
-import { objectNamed } from "./typed.ts";
+import { resolveObjectName } from "./typed.ts";
 import { boolType, intType, requestType, stringType, type Type } from "./types.ts";
 
 /** The type of `expression`; what is wrong with it is reported. A type that cannot be told is a fresh variable, so that one
@@ -22,7 +22,7 @@ export function inferType(
   checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
-  allowed: AllowedOperand = "value",
+  allowed: AllowedOperandKind = "value",
 ): Type {
   const type = inferBare(checking, scope, expression, allowed);
   checking.types.set(expression, type);
@@ -52,11 +52,11 @@ function inferBare(
   checking: TypeCheckerState,
   scope: NameScope,
   expression: Expression,
-  allowed: AllowedOperand,
+  allowed: AllowedOperandKind,
 ): Type {
   const fresh = () => checking.unifier.fresh();
   const inferPart: InferSubexpression = (part, allowed) => inferType(checking, scope, part, allowed);
-  const ghost = scope.invariant && inferGhost(checking, scope, expression, inferPart);
+  const ghost = scope.invariant && inferGhostExpressionType(checking, scope, expression, inferPart);
   if (ghost !== undefined) return ghost;
   switch (expression.kind) {
     case "integer":
@@ -107,11 +107,11 @@ function inferBare(
     case "series":
       return inferSeries(checking, scope, expression, allowed);
     case "record":
-      return inferRecord(checking, expression, inferPart);
+      return inferRecordLiteralType(checking, expression, inferPart);
     case "field":
-      return inferField(checking, scope, expression, inferPart);
+      return inferFieldAccessType(checking, scope, expression, inferPart);
     case "index":
-      return inferIndex(checking, expression, inferPart);
+      return inferIndexAccessType(checking, expression, inferPart);
     case "apply":
       return inferFunctionCallType(checking, scope, expression, inferPart);
     case "call":
@@ -144,7 +144,7 @@ function inferName(checking: TypeCheckerState, scope: NameScope, name: Expressio
     ? undefined
     : isClient
       ? "clients are their numbers: `exists c: c == 1 && …` speaks of the first"
-      : foreignValueHint(name.name);
+      : otherLanguageValueHint(name.name);
   if (foreign !== undefined) checking.error(name.span, `there is no \`${name.name}\``, foreign);
   else checking.unknown(name.span, what, name.name, known, unknownHint(scope, name, known));
   return checking.unifier.fresh();
@@ -169,7 +169,7 @@ function noteMember(
   scope: NameScope,
   { name, span }: Expression & { kind: "name" },
 ): void {
-  const { object, stem, index } = objectNamed(scope.objects, name)!;
+  const { object, stem, index } = resolveObjectName(scope.objects, name)!;
   if (object.count === undefined) return;
   const number = index === object.count ? 1 : Number(index);
   checking.members.push({ name, stem, count: object.count, number, span });
@@ -187,7 +187,7 @@ function inferList(
   checking: TypeCheckerState,
   scope: NameScope,
   list: Expression & { kind: "list" },
-  allowed: AllowedOperand,
+  allowed: AllowedOperandKind,
 ): Type {
   const value = checking.unifier.fresh();
   for (const element of list.elements) {
@@ -202,7 +202,7 @@ function inferSeries(
   checking: TypeCheckerState,
   scope: NameScope,
   series: Expression & { kind: "series" },
-  allowed: AllowedOperand,
+  allowed: AllowedOperandKind,
 ): Type {
   const { first, last } = series;
   const family = first.kind === "name" && first.name.endsWith("_1") ? first.name.slice(0, -2) : undefined;
@@ -247,15 +247,29 @@ function inferBinary(
     case "&&":
     case "||":
     case "==>":
-      expectExpressionType(checking, scope, left, boolType, `the left of \`${operator}\``, conditionHint);
-      expectExpressionType(checking, scope, right, boolType, `the right of \`${operator}\``, conditionHint);
+      expectExpressionType(
+        checking,
+        scope,
+        left,
+        boolType,
+        `the left of \`${operator}\``,
+        booleanConditionHint,
+      );
+      expectExpressionType(
+        checking,
+        scope,
+        right,
+        boolType,
+        `the right of \`${operator}\``,
+        booleanConditionHint,
+      );
       return boolType;
     default:
       return inferArithmetic(checking, scope, binary);
   }
 }
 
-export const conditionHint = "a condition is true or false, such as `x == 1`";
+export const booleanConditionHint = "a condition is true or false, such as `x == 1`";
 
 function inferArithmetic(
   checking: TypeCheckerState,
@@ -342,7 +356,7 @@ function inferQuantifier(
       locals.set(variable.text, intType);
       continue;
     }
-    const ghost = invariant && inferGhostDomain(checking, inner, domain.list);
+    const ghost = invariant && inferGhostDomainType(checking, inner, domain.list);
     if (ghost?.parts !== undefined) invocations.set(variable.text, ghost.parts);
     locals.set(variable.text, ghost?.type ?? inferElementType(checking, inner, domain.list));
   }

@@ -6,20 +6,20 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { basicTypes } from "./checker-state.ts";
-import type { LateMismatch, TypedProgram } from "./typed.ts";
+import type { LateTypeMismatch, TypedProgram } from "./typed.ts";
 import type { Type } from "./types.ts";
 
 /** Two types of which a value may stand where the other is expected. */
-export interface ConfusedTypes {
+export interface ConfusableTypePair {
   /** The first that involves `one`. */
-  readonly mismatch: LateMismatch;
+  readonly mismatch: LateTypeMismatch;
   readonly one: Type;
   readonly other: Type;
 }
 
 /** Every pair of types that the mismatches may confuse, in both orders. A value may pass through several mismatches. */
-export function confusedTypePairs(typed: TypedProgram): ConfusedTypes[] {
-  const parts = new Map<string, { type: Type; mismatch: LateMismatch; sides: Set<string> }>();
+export function confusableTypePairs(typed: TypedProgram): ConfusableTypePair[] {
+  const parts = new Map<string, { type: Type; mismatch: LateTypeMismatch; sides: Set<string> }>();
   for (const [i, mismatch] of typed.mismatches.entries()) {
     for (const side of ["found", "wanted"] as const) {
       for (const type of typesWithin(typed, mismatch[side])) {
@@ -39,8 +39,8 @@ export function confusedTypePairs(typed: TypedProgram): ConfusedTypes[] {
 }
 
 /** The mismatches that could change a verdict unnoticed. */
-export function harmfulMismatches(typed: TypedProgram): Set<LateMismatch> {
-  const harmful = confusedTypePairs(typed).filter(
+export function harmfulTypeMismatches(typed: TypedProgram): Set<LateTypeMismatch> {
+  const harmful = confusableTypePairs(typed).filter(
     ({ one, other }) => passesFor(one, other) || passesFor(other, one),
   );
   return new Set(harmful.map(({ mismatch }) => mismatch));

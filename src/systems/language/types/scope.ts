@@ -2,7 +2,7 @@
 
 import type { Expression } from "../syntax/ast.ts";
 import type { TypeCheckerState } from "./checker-state.ts";
-import { type CallSignature, objectNamed, type TypedObject } from "./typed.ts";
+import { type CallSignature, resolveObjectName, type TypedObjectParameter } from "./typed.ts";
 import { intType, type Type } from "./types.ts";
 
 /** The names in scope within a body, a predicate or a constant. */
@@ -12,7 +12,7 @@ export interface NameScope {
   readonly locals: ReadonlyMap<string, Type>;
   /** The fields of the object or the variables of the client: `this.x`. */
   readonly own: ReadonlyMap<string, Type>;
-  readonly objects: ReadonlyMap<string, TypedObject>;
+  readonly objects: ReadonlyMap<string, TypedObjectParameter>;
   /** Constants that the application leaves to its theorems. */
   readonly constants: ReadonlySet<string>;
   readonly procedures: ReadonlyMap<string, CallSignature>;
@@ -31,10 +31,10 @@ export interface NameScope {
 }
 
 /** Whether a position also allows FAIL or an object, besides ordinary values. */
-export type AllowedOperand = "value" | "fail" | "object";
+export type AllowedOperandKind = "value" | "fail" | "object";
 
 /** Infers the type of a subexpression, in the scope of the expression that contains it. */
-export type InferSubexpression = (part: Expression, allowed?: AllowedOperand) => Type;
+export type InferSubexpression = (part: Expression, allowed?: AllowedOperandKind) => Type;
 
 /** The scope of a constant: members of enumerations and other constants only. */
 export const constantScope: NameScope = {
@@ -50,7 +50,7 @@ export const constantScope: NameScope = {
 };
 
 /** The meaning of a name. Locals hide the names of the object or client, and those hide members and constants. */
-export type NameMeaning =
+export type NameResolution =
   | { readonly kind: "local" | "own" | "constant" | "member"; readonly type: Type }
   | { readonly kind: "object"; readonly type: Type };
 
@@ -58,12 +58,12 @@ export function resolveNameInScope(
   checking: TypeCheckerState,
   scope: NameScope,
   name: Expression & { kind: "name" },
-): NameMeaning | undefined {
+): NameResolution | undefined {
   const local = name.isOwn ? undefined : scope.locals.get(name.name);
   if (local !== undefined) return { kind: "local", type: local };
   const own = scope.own.get(name.name);
   if (own !== undefined) return { kind: "own", type: own };
-  const object = objectNamed(scope.objects, name.name);
+  const object = resolveObjectName(scope.objects, name.name);
   if (object !== undefined)
     return { kind: "object", type: { kind: "object", instance: object.object.instance } };
   if (name.isOwn) return undefined;

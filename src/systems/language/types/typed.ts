@@ -31,7 +31,7 @@ export interface TypedProgram {
   readonly specifications: ReadonlyMap<Theorem, AdoInstantiation>;
   readonly uses: readonly TypeVariableUse[];
   readonly pushes: readonly PushResultTypes[];
-  readonly mismatches: readonly LateMismatch[];
+  readonly mismatches: readonly LateTypeMismatch[];
   /** In the order of the text. */
   readonly warnings: readonly Warning[];
 }
@@ -43,7 +43,7 @@ export interface Warning extends LanguageError {
 }
 
 /** A field, element or entry whose type became known only after a body had used it as another type. */
-export interface LateMismatch {
+export interface LateTypeMismatch {
   readonly found: Type;
   readonly wanted: Type;
   readonly span: Span;
@@ -82,7 +82,7 @@ export interface TypedAdo {
 
 export interface TypedDapp {
   readonly declaration: DappDeclaration;
-  readonly objects: ReadonlyMap<string, TypedObject>;
+  readonly objects: ReadonlyMap<string, TypedObjectParameter>;
   /** Constants that every theorem about the application gives: counts of families, and bounds of `for` that are
    *  declared nowhere. */
   readonly constants: ReadonlySet<string>;
@@ -105,7 +105,7 @@ export interface ObjectFamilyMember {
 }
 
 /** An object or a family of objects that an application takes. Only a family has a `count`: a number, or the name of a constant. */
-export interface TypedObject {
+export interface TypedObjectParameter {
   readonly instance: AdoInstantiation;
   /** Initial values of some fields, which override the ADO's. */
   readonly initial: readonly FieldInitializer[];
@@ -118,17 +118,17 @@ export interface CallSignature {
 }
 
 /** Whether a procedure has an object as a parameter. Only other procedures can call it then, and no workload. */
-export const takesObjects = ({ parameters }: CallSignature): boolean =>
+export const hasObjectParameter = ({ parameters }: CallSignature): boolean =>
   parameters.some(({ kind }) => kind === "object");
 
 /**
  * The object or family that `name` refers to, as in `lk`, `rm_1` or `rm_n`. A number above the count is reported later, once the
  * count is known.
  */
-export function objectNamed(
-  objects: ReadonlyMap<string, TypedObject>,
+export function resolveObjectName(
+  objects: ReadonlyMap<string, TypedObjectParameter>,
   name: string,
-): { object: TypedObject; stem: string; index?: string } | undefined {
+): { object: TypedObjectParameter; stem: string; index?: string } | undefined {
   const single = objects.get(name);
   if (single !== undefined && single.count === undefined) return { object: single, stem: name };
   const cut = name.lastIndexOf("_");

@@ -2,17 +2,17 @@
 
 import { hash } from "node:crypto";
 import { runWithoutBuiltInGuards } from "../../../modelling/model/audit/built-ins/patch.ts";
-import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
+import { foreignCodeCallHooks } from "../../../modelling/model/foreign-code.ts";
 import { showValue } from "../../../modelling/schema/drafts/errors.ts";
 import { asObservation, type Observation } from "../../../specifications/refine/observation.ts";
 import {
   type Effect,
+  type FiredAndSetTimerNames,
   type Host,
   HostError,
   type Input,
   type Json,
   type Points,
-  type TimerUses,
 } from "../hosts/host.ts";
 
 /** An outcome in canonical form: equal outcomes have equal JSON. */
@@ -22,21 +22,21 @@ export type CanonicalOutcome =
       readonly observed: Observation;
       readonly digest: string | undefined;
       /** For each entry of the log, the fields that the observation leaves out; absent if no entry has any. */
-      readonly unread?: readonly ExtraEntryFields[];
+      readonly unread?: readonly ExtraLogEntryFields[];
       readonly lost?: readonly string[];
-      readonly timers?: TimerUses;
+      readonly timers?: FiredAndSetTimerNames;
       readonly points?: Points;
     }
   | { readonly failure: string };
 
 /** The fields of a log entry besides `term` and `value`. */
-export type ExtraEntryFields = { readonly [name: string]: Json };
+export type ExtraLogEntryFields = { readonly [name: string]: Json };
 
 /** Has the host replay the inputs, and returns what the last one did.  @throws HostError if the outcome is malformed */
 export function runHostAndValidate(host: Host, inputs: readonly Input[], nodes: number): CanonicalOutcome {
   const outcome = runWithoutBuiltInGuards(() => host.run(inputs));
-  foreignCallHooks.onReturn();
-  foreignCallHooks.onCall(inputs.length);
+  foreignCodeCallHooks.onReturn();
+  foreignCodeCallHooks.onCall(inputs.length);
   if ("failure" in outcome) return { failure: String(outcome.failure) };
   const { effects, observed, dump, lost, timers, points } = outcome;
   try {
@@ -54,7 +54,7 @@ export function runHostAndValidate(host: Host, inputs: readonly Input[], nodes: 
       ...(allLost.length > 0 && { lost: allLost }),
       ...(timers && { timers: { fired: textsIn(timers.fired), set: textsIn(timers.set) } }),
       ...pointsIn(points, inputs),
-      ...unreadIn(given as { readonly log?: readonly ExtraEntryFields[] | null }),
+      ...unreadIn(given as { readonly log?: readonly ExtraLogEntryFields[] | null }),
     };
   } catch (cause) {
     throw new HostError(`the harness is wrong: ${(cause as Error).message}`, { cause });
@@ -82,8 +82,8 @@ function pointsIn(given: Points | undefined, inputs: readonly Input[]): { points
   return lists.length === 0 ? {} : { points: Object.fromEntries(lists) };
 }
 
-function unreadIn({ log }: { readonly log?: readonly ExtraEntryFields[] | null }): {
-  unread?: ExtraEntryFields[];
+function unreadIn({ log }: { readonly log?: readonly ExtraLogEntryFields[] | null }): {
+  unread?: ExtraLogEntryFields[];
 } {
   const unread = (log ?? []).map(({ term: _term, value: _value, ...others }) => others);
   return unread.some((fields) => Object.keys(fields).length > 0) ? { unread } : {};

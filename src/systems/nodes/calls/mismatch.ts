@@ -1,12 +1,12 @@
 /** Explains why a call has had two outcomes: the node is no function of its inputs, or its dump leaves something out. */
 
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import { type Host, HostError } from "../hosts/host.ts";
 import { runHostAndValidate } from "./checked-run.ts";
 import { fieldDifferenceText, nodeFieldsAfterHistory } from "./description.ts";
 import { outcomeDifferenceText } from "./difference.ts";
-import { type CallOutcome, type CallReport, callReportOf } from "./outcome.ts";
+import { type CallOutcome, type NodeCallResult, nodeCallResultOf } from "./outcome.ts";
 import { type AddressedInput, type LocalState, printAddressedInput, toHostInput } from "./values.ts";
 
 /** The inputs of a node, from its start. */
@@ -29,9 +29,9 @@ interface Runner {
 /** How often each history is repeated before the dump is blamed. A call that fails may take seconds, and is repeated once. */
 const REPEATS = 64;
 
-export function mismatchError(nodes: Runner, mismatch: OutcomeMismatch): HostError {
+export function outcomeMismatchError(nodes: Runner, mismatch: OutcomeMismatch): HostError {
   const { local, histories, input, outcomes } = mismatch;
-  const who = showOwner(local._host.node);
+  const who = roundOwnerText(local._host.node);
   const varying = hasSameJsonText(...histories)
     ? { history: histories[0], outcomes }
     : findVariation(nodes, mismatch);
@@ -47,18 +47,18 @@ export function mismatchError(nodes: Runner, mismatch: OutcomeMismatch): HostErr
   );
 }
 
-export const earlierNodeLeakError = (node: number, failure: string): HostError =>
+export const stateLeakBetweenNodesError = (node: number, failure: string): HostError =>
   new HostError(
-    `${showOwner(node)} fails, but not as the first node of a process: ${failure}. Does it use a variable that outlives the node, a clock or randomness?`,
+    `${roundOwnerText(node)} fails, but not as the first node of a process: ${failure}. Does it use a variable that outlives the node, a clock or randomness?`,
   );
 
 /** What the real node does with an input after a history that leads to `local`. */
-export function callReportAfterHistory(
+export function nodeCallResultAfterHistory(
   { host, count }: Runner,
   { local, input }: Pick<OutcomeMismatch, "local" | "input">,
   history: History,
-): CallReport {
-  return callReportOf(
+): NodeCallResult {
+  return nodeCallResultOf(
     local,
     toHostInput(input),
     runHostAndValidate(host, [...history, input].map(toHostInput), count),
@@ -72,7 +72,7 @@ function findVariation(
   for (const [i, history] of mismatch.histories.entries()) {
     const first = mismatch.outcomes[i]!;
     for (let left = first.next._host.failure === undefined ? REPEATS : 1; left > 0; left--) {
-      const again = callReportAfterHistory(nodes, mismatch, history).outcome;
+      const again = nodeCallResultAfterHistory(nodes, mismatch, history).outcome;
       if (!hasSameJsonText(first, again)) return { history, outcomes: [first, again] };
     }
   }
@@ -107,7 +107,7 @@ function shrunk(nodes: Runner, mismatch: OutcomeMismatch): OutcomeMismatch {
     const [one, other] = [resultOf(histories[0]), resultOf(histories[1])];
     if (!("digest" in one) || one.digest === undefined || !hasSameJsonText(one, other)) continue;
     const [first, second] = histories.map(
-      (history) => callReportAfterHistory(nodes, mismatch, history).outcome,
+      (history) => nodeCallResultAfterHistory(nodes, mismatch, history).outcome,
     );
     if (!hasSameJsonText(first, second))
       return shrunk(nodes, { ...mismatch, histories, outcomes: [first!, second!] });
@@ -137,7 +137,7 @@ function blameDump({ host }: Runner, { local, histories, input, outcomes }: Outc
   const how = outcomeDifferenceText(...outcomes) ?? compare("dump", [input]) ?? "only its next dump differs";
   const hidden = compare("node", []);
   return [
-    `the dump leaves out state that matters: ${showOwner(local._host.node)} has the same dump after ${histories.map(printHistory).join(" and after ")}, `,
+    `the dump leaves out state that matters: ${roundOwnerText(local._host.node)} has the same dump after ${histories.map(printHistory).join(" and after ")}, `,
     `but then does different things with ${printAddressedInput(input)}: ${how}`,
     hidden === undefined ? "" : `. Before that input, ${hidden}`,
   ].join("");

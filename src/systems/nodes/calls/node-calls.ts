@@ -12,6 +12,7 @@ import { runWithoutBuiltInGuards } from "../../../modelling/model/audit/built-in
 import { DictionaryFull, type InternedType } from "../../../modelling/schema/types/interned.ts";
 import {
   type Effect,
+  type FiredAndSetTimerNames,
   type Host,
   HostError,
   type Input,
@@ -19,12 +20,11 @@ import {
   type PointFault,
   type Points,
   type Stored,
-  type TimerUses,
 } from "../hosts/host.ts";
 import { runHostAndValidate } from "./checked-run.ts";
-import { earlierNodeLeakError, mismatchError } from "./mismatch.ts";
-import { areSameOutcome, type CallOutcome, type CallReport, callReportOf } from "./outcome.ts";
-import type { RecallOrRun } from "./shared-calls.ts";
+import { outcomeMismatchError, stateLeakBetweenNodesError } from "./mismatch.ts";
+import { areSameOutcome, type CallOutcome, type NodeCallResult, nodeCallResultOf } from "./outcome.ts";
+import type { MemoizedNodeCallRunner } from "./shared-calls.ts";
 import { TimerNameTracker } from "./timer-names.ts";
 import type { UnreadEntryFieldTracker } from "./unread-fields.ts";
 import {
@@ -35,7 +35,7 @@ import {
   toHostInput,
 } from "./values.ts";
 
-export interface RememberedCall {
+export interface CachedNodeCall {
   readonly local: number;
   readonly input: number;
   readonly next: number;
@@ -49,15 +49,15 @@ export interface RememberedCall {
  * `symmetric` is false, what JSON has lost, new names of timers, and that a run has got through the script of its prepared start.
  */
 type Note =
-  | RememberedCall
+  | CachedNodeCall
   | { readonly drops: true }
   | { readonly keep: number; readonly at: readonly number[] }
   | { readonly asymmetry: string }
   | { readonly lost: string }
-  | { readonly timers: TimerUses }
+  | { readonly timers: FiredAndSetTimerNames }
   | { readonly preparedAfterKeeps: number };
 
-export interface NodeSetup {
+export interface NodeHostingSetup {
   readonly host: Host;
   readonly count: number;
   readonly settings: { readonly [name: string]: Json };
@@ -71,18 +71,18 @@ export interface NodeSetup {
 }
 
 export class NodeCallCache {
-  readonly nodes: NodeSetup;
+  readonly nodes: NodeHostingSetup;
   /** The known calls, by local state and input. */
-  readonly known = new Map<number, Map<number, RememberedCall>>();
+  readonly known = new Map<number, Map<number, CachedNodeCall>>();
   /** What JSON has lost in any real call. */
   readonly lost = new Set<string>();
   /** Whether a call that this thread has run gave a dump. */
   hasDump = false;
   readonly timerNames = new TimerNameTracker();
   /** Gives the outcome of a call that is new to this instance. */
-  recall: RecallOrRun = (_local, _input, run) => run();
+  recall: MemoizedNodeCallRunner = (_local, _input, run) => run();
   /** The call that first led to each local state. */
-  readonly #origins = new Map<number, RememberedCall>();
+  readonly #origins = new Map<number, CachedNodeCall>();
   /** By message, the local states that ignore it but must not drop it. */
   readonly #kept = new Map<number, Set<number>>();
   #drops = false;
@@ -93,19 +93,19 @@ export class NodeCallCache {
   /** The index of the next entry to read from the journal. Entry 0 is the dictionary's initial value, and no note. */
   #read = 1;
 
-  constructor(nodes: NodeSetup) {
+  constructor(nodes: NodeHostingSetup) {
     this.nodes = nodes;
   }
 
   /** What a node does with an input.  @throws HostError */
-  call(local: number, input: number): RememberedCall {
+  call(local: number, input: number): CachedNodeCall {
     if (!this.known.get(local)?.has(input)) this.catchUp();
     if (!this.known.get(local)?.has(input)) this.#note(this.#make(local, input));
     return this.known.get(local)!.get(input)!;
   }
 
   /** The local states that some calls lead to, each once. */
-  localsAfter(calls: Iterable<RememberedCall>): LocalState[] {
+  localsAfter(calls: Iterable<CachedNodeCall>): LocalState[] {
     return [...new Set(Array.from(calls, ({ next }) => next))].map((next) => this.nodes.locals.decode(next));
   }
 
@@ -117,7 +117,7 @@ export class NodeCallCache {
   /** The input that starts a node that is down. */
   startOf(down: number): number {
     const { locals, inputs } = this.nodes;
-    return internValue(inputs, startInput(this.nodes, locals.decode(down)._host));
+    return internValue(inputs, nodeStartInput(this.nodes, locals.decode(down)._host));
   }
 
   /** The inputs that first led to a local state, from its last start. */
@@ -129,12 +129,12 @@ export class NodeCallCache {
   }
 
   /** Whether a real node that gets the inputs of `history` and then that of `call` has the outcome of `call`. Nothing is remembered. */
-  agrees(history: readonly number[], call: RememberedCall): boolean {
+  agrees(history: readonly number[], call: CachedNodeCall): boolean {
     return areSameOutcome(this.#run(call.local, history, call.input).outcome, this.#outcomeOf(call));
   }
 
   /** Requires that {@link agrees} is true. The history must consist of known calls.  @throws HostError if the outcome differs */
-  confirm(history: readonly number[], call: RememberedCall): void {
+  confirm(history: readonly number[], call: CachedNodeCall): void {
     const found = this.#run(call.local, history, call.input).outcome;
     if (areSameOutcome(found, this.#outcomeOf(call))) return;
     // An earlier call of the history may already have had another outcome. The error should name the first such call.
@@ -153,14 +153,15 @@ export class NodeCallCache {
    * Like {@link confirm}, but a node that fails must also fail in a new process. Otherwise an earlier node of the process has caused
    * the failure, for example by a set-up that works only once.
    */
-  confirmAlone(history: readonly number[], call: RememberedCall): void {
+  confirmAlone(history: readonly number[], call: CachedNodeCall): void {
     const { host, locals, inputs } = this.nodes;
     const { node, failure } = locals.decode(call.next)._host;
     if (failure !== undefined) host.endProcess?.();
     this.confirm(history, call);
     if (failure === undefined) return;
     const given = [...history, call.input].map((input) => toHostInput(inputs.decode(input)));
-    if (runWithoutBuiltInGuards(() => host.succeedsAlone?.(given))) throw earlierNodeLeakError(node, failure);
+    if (runWithoutBuiltInGuards(() => host.succeedsAlone?.(given)))
+      throw stateLeakBetweenNodesError(node, failure);
   }
 
   #downBefore(start: number): number {
@@ -169,11 +170,11 @@ export class NodeCallCache {
   }
 
   /** The error for a call that has had another outcome after `history`. */
-  #mismatch(call: RememberedCall, history: readonly number[], found: CallOutcome): HostError {
+  #mismatch(call: CachedNodeCall, history: readonly number[], found: CallOutcome): HostError {
     const { locals, inputs } = this.nodes;
     const decoded = (numbers: readonly number[]): AddressedInput[] =>
       numbers.map((one) => inputs.decode(one));
-    return mismatchError(this.nodes, {
+    return outcomeMismatchError(this.nodes, {
       local: locals.decode(call.local),
       histories: [decoded(this.historyOf(call.local)), decoded(history)],
       input: inputs.decode(call.input),
@@ -181,7 +182,7 @@ export class NodeCallCache {
     });
   }
 
-  #outcomeOf({ next, effects, points }: RememberedCall): CallOutcome {
+  #outcomeOf({ next, effects, points }: CachedNodeCall): CallOutcome {
     const { locals, inputs } = this.nodes;
     const values = effects.map((effect) => (typeof effect === "number" ? inputs.decode(effect) : effect));
     return {
@@ -191,7 +192,7 @@ export class NodeCallCache {
     };
   }
 
-  *all(): Generator<RememberedCall> {
+  *all(): Generator<CachedNodeCall> {
     for (const calls of this.known.values()) yield* calls.values();
   }
 
@@ -223,7 +224,7 @@ export class NodeCallCache {
   }
 
   /** Notes in the journal what JSON has lost in a real call.  @returns its argument */
-  noteLost(report: CallReport): CallReport {
+  noteLost(report: NodeCallResult): NodeCallResult {
     for (const lost of report.lost ?? []) if (!this.lost.has(lost)) this.#note({ lost });
     return report;
   }
@@ -254,8 +255,8 @@ export class NodeCallCache {
     }
   }
 
-  #learn(call: RememberedCall): void {
-    const calls = getOrCreate(this.known, call.local, () => new Map<number, RememberedCall>());
+  #learn(call: CachedNodeCall): void {
+    const calls = getOrCreate(this.known, call.local, () => new Map<number, CachedNodeCall>());
     const known = calls.get(call.input);
     // Two threads may have made the same call. The journal's first outcome counts.
     if (known && areSameOutcome(this.#outcomeOf(known), this.#outcomeOf(call))) return;
@@ -270,9 +271,9 @@ export class NodeCallCache {
     this.catchUp();
   }
 
-  #make(local: number, input: number): RememberedCall {
+  #make(local: number, input: number): CachedNodeCall {
     const { locals, inputs, queues } = this.nodes;
-    const run = (): CallReport => this.#run(local, this.historyOf(local), input);
+    const run = (): NodeCallResult => this.#run(local, this.historyOf(local), input);
     const { outcome, timers } = this.recall(locals.decode(local), inputs.decode(input), run);
     if (timers && !this.timerNames.has(timers)) this.#note({ timers });
     const { next, effects, points } = outcome;
@@ -287,20 +288,20 @@ export class NodeCallCache {
     return { local, input, next: internValue(locals, next), effects: numbered, ...(points && { points }) };
   }
 
-  #run(local: number, history: readonly number[], input: number): CallReport {
+  #run(local: number, history: readonly number[], input: number): NodeCallResult {
     const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => toHostInput(inputs.decode(number)));
     const before = locals.decode(local);
     const result = runHostAndValidate(host, all, count);
     unread?.check(before, all.at(-1)!, result);
     this.hasDump ||= "digest" in result && result.digest !== undefined;
-    return this.noteLost(callReportOf(before, all.at(-1)!, result));
+    return this.noteLost(nodeCallResultOf(before, all.at(-1)!, result));
   }
 }
 
 /** The input that starts a node from what it has stored. */
-export function startInput(
-  { count, settings, pointFaults }: Pick<NodeSetup, "count" | "settings" | "pointFaults">,
+export function nodeStartInput(
+  { count, settings, pointFaults }: Pick<NodeHostingSetup, "count" | "settings" | "pointFaults">,
   { node, stored }: Pick<HostedNodeState, "node" | "stored">,
 ): Input {
   return {
@@ -314,7 +315,7 @@ export function startInput(
 }
 
 /** Whether a call changes nothing and has no effect, even with a fault. */
-export const isNoOpCall = ({ local, next, effects, points }: RememberedCall): boolean =>
+export const isNoOpCall = ({ local, next, effects, points }: CachedNodeCall): boolean =>
   next === local && effects.length === 0 && points === undefined;
 
 /** @throws DictionaryFull, which ends a search at its memory limit */

@@ -1,11 +1,22 @@
 /** What a node does in one call, as values. */
 
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
-import { type Effect, type Input, type Points, RESUME_QUEUE, type TimerUses } from "../hosts/host.ts";
+import {
+  type Effect,
+  type FiredAndSetTimerNames,
+  type Input,
+  type Points,
+  RESUME_JOB_QUEUE_NAME,
+} from "../hosts/host.ts";
 import { type CanonicalOutcome, sha256Of } from "./checked-run.ts";
 import { diskAfter, isDiskEffect, type NodeDisk } from "./disk.ts";
 import { firstPendingInput, type PendingInput, pendingInputsAfter } from "./open-inputs.ts";
-import { type AddressedInput, type HostedNodeState, inputFaultOf, type LocalState } from "./values.ts";
+import {
+  type AddressedInput,
+  faultInjectedIntoInput,
+  type HostedNodeState,
+  type LocalState,
+} from "./values.ts";
 
 /** The next local state and the effects of a call. A send has the form of the input that its receiver will get. */
 export interface CallOutcome {
@@ -19,9 +30,9 @@ export interface CallOutcome {
 }
 
 /** All that a real call reports. The timers are no part of the outcome, since they may differ between nodes with equal dumps. */
-export interface CallReport {
+export interface NodeCallResult {
   readonly outcome: CallOutcome;
-  readonly timers: TimerUses | undefined;
+  readonly timers: FiredAndSetTimerNames | undefined;
   /** What JSON has left out. */
   readonly lost: readonly string[] | undefined;
 }
@@ -30,7 +41,11 @@ export interface CallReport {
 export const areSameOutcome = (one: CallOutcome, other: CallOutcome): boolean =>
   [one, other].every(({ next }) => next._host.failure !== undefined) || hasSameJsonText(one, other);
 
-export const callReportOf = (before: LocalState, input: Input, result: CanonicalOutcome): CallReport => ({
+export const nodeCallResultOf = (
+  before: LocalState,
+  input: Input,
+  result: CanonicalOutcome,
+): NodeCallResult => ({
   outcome: outcomeOf(before, input, result),
   timers: "failure" in result ? undefined : result.timers,
   lost: "failure" in result ? undefined : result.lost,
@@ -69,8 +84,8 @@ function outcomeOf({ _host: before }: LocalState, input: Input, result: Canonica
 
 /** A paused thread goes on as a job, so schedules, crashes and the test of recovery treat it like any other work that waits. */
 function resumptionOf(input: Input): Effect[] {
-  const fault = inputFaultOf(input);
-  return fault?.kind === "pause" ? [{ kind: "job", queue: RESUME_QUEUE, job: fault.point }] : [];
+  const fault = faultInjectedIntoInput(input);
+  return fault?.kind === "pause" ? [{ kind: "job", queue: RESUME_JOB_QUEUE_NAME, job: fault.point }] : [];
 }
 
 /**
@@ -82,10 +97,10 @@ function sincePauseAfter(
   input: Input,
   after: { readonly identity: string; readonly open: readonly PendingInput[] },
 ): string | undefined {
-  const pauses = inputFaultOf(input)?.kind === "pause";
-  if (!pauses && (before.sincePause === undefined || !firstPendingInput(after.open, RESUME_QUEUE)))
+  const pauses = faultInjectedIntoInput(input)?.kind === "pause";
+  if (!pauses && (before.sincePause === undefined || !firstPendingInput(after.open, RESUME_JOB_QUEUE_NAME)))
     return undefined;
-  const resumes = input.kind === "job" && input.queue === RESUME_QUEUE;
+  const resumes = input.kind === "job" && input.queue === RESUME_JOB_QUEUE_NAME;
   if (!pauses && !resumes && after.identity === before.identity) return before.sincePause;
   return sha256Of(JSON.stringify([before.identity, before.sincePause, input]));
 }

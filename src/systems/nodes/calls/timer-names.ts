@@ -1,16 +1,16 @@
 /** Compares the names that a harness fires with the timers that its library sets, over a whole search. */
 
-import type { TimerUses } from "../hosts/host.ts";
+import type { FiredAndSetTimerNames } from "../hosts/host.ts";
 
 export class TimerNameTracker {
   readonly #fired = new Set<string>();
   readonly #set = new Set<string>();
 
-  has({ fired, set }: TimerUses): boolean {
+  has({ fired, set }: FiredAndSetTimerNames): boolean {
     return fired.every((name) => this.#fired.has(name)) && set.every((timer) => this.#set.has(timer));
   }
 
-  add({ fired, set }: TimerUses): void {
+  add({ fired, set }: FiredAndSetTimerNames): void {
     for (const name of fired) this.#fired.add(name);
     for (const timer of set) this.#set.add(timer);
   }

@@ -4,10 +4,10 @@
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
-import { hasSameJsonText, isSameData } from "../../../modelling/schema/plain/same.ts";
+import { hasSameJsonText, isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
 import { logLength } from "../../../specifications/refine/observation.ts";
 import { HostError, type Input, type Json } from "../hosts/host.ts";
-import type { CanonicalOutcome, ExtraEntryFields } from "./checked-run.ts";
+import type { CanonicalOutcome, ExtraLogEntryFields } from "./checked-run.ts";
 import { printJson } from "./print-json.ts";
 import type { LocalState } from "./values.ts";
 
@@ -18,7 +18,7 @@ export class UnreadEntryFieldTracker {
   /** By a local state and the entries that a request appends to it, the first such request and its unread fields. */
   readonly #appended = new Map<
     string,
-    { readonly request: Json; readonly unread: readonly ExtraEntryFields[] }
+    { readonly request: Json; readonly unread: readonly ExtraLogEntryFields[] }
   >();
 
   /** @param requests all that clients may ask */
@@ -31,7 +31,9 @@ export class UnreadEntryFieldTracker {
     if ("failure" in result || result.unread === undefined) return;
     const { unread, observed } = result;
     const { log = [], applied, compacted = 0 } = observed;
-    const sought = [...this.#requests, ...(Array.isArray(applied) ? applied : [])].filter(isDistinctive);
+    const sought = [...this.#requests, ...(Array.isArray(applied) ? applied : [])].filter(
+      isNonEmptyStringOrObject,
+    );
     for (const [i, fields] of unread.entries())
       for (const [name, field] of Object.entries(fields)) {
         this.names.add(name);
@@ -43,7 +45,7 @@ export class UnreadEntryFieldTracker {
     const own = { request: input.request, unread: unread.slice(first) };
     const other = getOrCreate(this.#appended, JSON.stringify([before, log.slice(first)]), () => own);
     const name = firstDifferent(other.unread, own.unread);
-    if (name === undefined || isSameData(other.request, own.request)) return;
+    if (name === undefined || isSameJsonValue(other.request, own.request)) return;
     const both = [other.request, own.request].map(printJson).sort().join(" and ");
     refuse(`the log entries for the requests ${both} differ in ${name} and not in value`, name);
   }
@@ -56,8 +58,8 @@ function refuse(what: string, name: string): never {
 }
 
 function firstDifferent(
-  some: readonly ExtraEntryFields[],
-  others: readonly ExtraEntryFields[],
+  some: readonly ExtraLogEntryFields[],
+  others: readonly ExtraLogEntryFields[],
 ): string | undefined {
   return some.flatMap((one, i) =>
     Object.keys({ ...one, ...others[i] }).filter((name) => !hasSameJsonText(one[name], others[i]![name])),
@@ -65,15 +67,17 @@ function firstDifferent(
 }
 
 /** Whether a value says nothing, as is the case with an object whose fields are all private. */
-export const isEmpty = (value: Json): boolean =>
-  value === null || value === "" || (typeof value === "object" && Object.values(value).every(isEmpty));
+export const isEmptyJsonValue = (value: Json): boolean =>
+  value === null ||
+  value === "" ||
+  (typeof value === "object" && Object.values(value).every(isEmptyJsonValue));
 
 /** A number may be an index or a node by chance. */
-export const isDistinctive = (value: Json): boolean =>
-  (typeof value === "string" || typeof value === "object") && !isEmpty(value);
+export const isNonEmptyStringOrObject = (value: Json): boolean =>
+  (typeof value === "string" || typeof value === "object") && !isEmptyJsonValue(value);
 
 function contains(whole: Json, part: Json): boolean {
-  if (isSameData(whole, part)) return true;
+  if (isSameJsonValue(whole, part)) return true;
   if (typeof whole === "string") return whole.includes(JSON.stringify(part));
   return (
     typeof whole === "object" && whole !== null && Object.values(whole).some((one) => contains(one, part))

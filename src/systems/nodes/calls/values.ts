@@ -3,8 +3,8 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { membersOf, showMembers } from "../../../specifications/refine/members.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
+import { observedMembershipOf, showMembership } from "../../../specifications/refine/members.ts";
 import type { Observation } from "../../../specifications/refine/observation.ts";
 import { showEntries } from "../../../specifications/refine/observed.ts";
 import type { Input, Json } from "../hosts/host.ts";
@@ -68,7 +68,7 @@ export const addressedInputType = (): InternedType<AddressedInput> =>
 export function observationOf(local: LocalState): Observation | undefined {
   if (local._host.identity === undefined) return undefined;
   const { term, leads, log, compacted, committed, applied, acceptedIn, proposedIn, proposedLog } = local;
-  const members = membersOf(local);
+  const members = observedMembershipOf(local);
   const ofPaxos = acceptedIn !== undefined && { acceptedIn, ...(proposedIn && { proposedIn, proposedLog }) };
   return {
     term,
@@ -97,7 +97,7 @@ export function printLocalState({ _host, leads, log, ...fields }: LocalState): s
   if (_host.failure !== undefined) return "failed";
   if (_host.identity === undefined) return "down";
   const { term, ...others } = fields as { readonly [name: string]: Json };
-  const members = membersOf(fields);
+  const members = observedMembershipOf(fields);
   const jobs = _host.open?.filter(({ kind }) => kind === "job") ?? [];
   return (
     [
@@ -106,7 +106,7 @@ export function printLocalState({ _host, leads, log, ...fields }: LocalState): s
       ...(log === undefined ? [] : [`log ${showEntries(log)}`]),
       ...Object.entries(others).map(
         ([name, value]) =>
-          `${name} ${members && name === "members" ? showMembers(members) : printJson(value)}`,
+          `${name} ${members && name === "members" ? showMembership(members) : printJson(value)}`,
       ),
       ...(_host.earlier ? ["has unsynced writes"] : []),
       ...(jobs.length === 0 ? [] : [`jobs [${jobs.map(printAddressedInput).join(", ")}]`]),
@@ -116,18 +116,18 @@ export function printLocalState({ _host, leads, log, ...fields }: LocalState): s
 
 /** Prints an input, as in `n1→n2 vote{term: 1}`. */
 export function printAddressedInput(delivery: AddressedInput): string {
-  const fault = inputFaultOf(delivery);
+  const fault = faultInjectedIntoInput(delivery);
   return printPlainDelivery(delivery) + (fault ? ` with ${fault.kind} at ${fault.point}` : "");
 }
 
-export const inputFaultOf = (input: Input): Exclude<Input, { kind: "start" }>["fault"] =>
+export const faultInjectedIntoInput = (input: Input): Exclude<Input, { kind: "start" }>["fault"] =>
   input.kind === "start" ? undefined : input.fault;
 
 function printPlainDelivery(delivery: AddressedInput): string {
-  const receiver = delivery.to === undefined ? "" : `→${showOwner(delivery.to)}`;
+  const receiver = delivery.to === undefined ? "" : `→${roundOwnerText(delivery.to)}`;
   switch (delivery.kind) {
     case "message":
-      return `${showOwner(delivery.from)}${receiver} ${delivery.text ?? printJson(delivery.message)}`;
+      return `${roundOwnerText(delivery.from)}${receiver} ${delivery.text ?? printJson(delivery.message)}`;
     case "request":
       return `c${delivery.id}${receiver} ${printJson(delivery.request)}`;
     case "timer":
@@ -135,7 +135,7 @@ function printPlainDelivery(delivery: AddressedInput): string {
     case "job":
       return `${delivery.queue}: ${delivery.text ?? printJson(delivery.job)}`;
     case "sendFailed":
-      return `failed send to ${showOwner(delivery.peer)}: ${delivery.text ?? printJson(delivery.message)}`;
+      return `failed send to ${roundOwnerText(delivery.peer)}: ${delivery.text ?? printJson(delivery.message)}`;
     case "start":
       return "restart";
   }

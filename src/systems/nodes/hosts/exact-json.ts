@@ -46,7 +46,7 @@ export function jsonParsingLosses(text: string): string[] {
 }
 
 /** The integers in a value that JSON writes with other digits than theirs, as it does 2 ** 62. */
-export const misprintedIntegers = (value: unknown): string[] =>
+export const integersMisprintedInJson = (value: unknown): string[] =>
   (JSON.stringify(value).match(TEXT_OR_NUMBER) ?? []).filter(
     (token) => /^-?\d+$/.test(token) && BigInt(token) !== BigInt(Number(token)),
   );

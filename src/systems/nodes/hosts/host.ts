@@ -79,11 +79,11 @@ type LaterInput =
 
 /**
  * The faults that happen at a *point*, a place within a call that the harness has marked. `pause` holds a thread there until the node
- * gets a job of the queue {@link RESUME_QUEUE}. `fail` makes a write return an error.
+ * gets a job of the queue {@link RESUME_JOB_QUEUE_NAME}. `fail` makes a write return an error.
  */
-export const POINT_FAULTS = ["pause", "fail"] as const;
-export type PointFault = (typeof POINT_FAULTS)[number];
-export const RESUME_QUEUE = "resume";
+export const MARKED_POINT_FAULT_KINDS = ["pause", "fail"] as const;
+export type PointFault = (typeof MARKED_POINT_FAULT_KINDS)[number];
+export const RESUME_JOB_QUEUE_NAME = "resume";
 
 /** The names of the points that an input has passed, by fault. No name occurs twice in a list. */
 export type Points = { readonly [fault in PointFault]?: readonly string[] };
@@ -124,14 +124,14 @@ export type Outcome =
       readonly dump?: string;
       /** What the JSON of these effects and this observation lacks, such as private fields. The verdict names it. */
       readonly lost?: readonly string[];
-      readonly timers?: TimerUses;
+      readonly timers?: FiredAndSetTimerNames;
       readonly points?: Points;
     }
   /** The node threw, trapped, panicked, exited or did not return: what happened and where, in one line. */
   | { readonly failure: string };
 
 /** What the last input did with the library's own timers. A search is vacuous if a name that it fires matches none that it sets. */
-export interface TimerUses {
+export interface FiredAndSetTimerNames {
   /** Names such as `run`, `Server.run` or `run:57`. */
   readonly fired: readonly string[];
   /** Each has one or more places, as in `raft.timeout:34 in raft.Server.run:57`. */

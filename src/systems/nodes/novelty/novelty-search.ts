@@ -11,7 +11,7 @@ import type { Instance } from "../../../modelling/model/instance.ts";
 import { type Cluster, NETWORK_FAULTS } from "../steps/cluster.ts";
 import { actionInputKinds } from "../steps/cluster-rules.ts";
 import { PackedCluster } from "../steps/packed-cluster.ts";
-import { PHASE_AFTER_SCRIPT } from "../steps/preparation.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT } from "../steps/preparation.ts";
 import { enabledStepsAtNode, nodeFaultsOf } from "../steps/site-steps.ts";
 import { NOVELTY_GRADE_COUNT, NoveltyTracker } from "./novelty.ts";
 
@@ -90,7 +90,8 @@ export class NoveltySearch {
   }
 
   #gradeAfter(action: string): number | undefined {
-    if (action !== "duplicate" && this.#cluster.phase === PHASE_AFTER_SCRIPT) return this.#novelty.grade();
+    if (action !== "duplicate" && this.#cluster.phase === PHASE_AFTER_STARTUP_SCRIPT)
+      return this.#novelty.grade();
     // A copy shows nothing new until it arrives. Nor do the last messages of a script, which ends only when all is quiet.
     return this.#novelty.isUnseen() ? NOVELTY_GRADE_COUNT - 1 : undefined;
   }

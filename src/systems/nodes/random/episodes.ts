@@ -9,9 +9,9 @@ import type { Cluster } from "../steps/cluster.ts";
 import { RESTART } from "../steps/cluster-rules.ts";
 import {
   type LeaderTermPlan,
-  REACHABLE_GROUP_KINDS,
-  type ReachableGroupKind,
-  type ScenarioStyle,
+  PARTITION_GROUP_KINDS,
+  type PartitionGroupKind,
+  type RandomScenarioParameters,
 } from "./scenario-style.ts";
 
 /** An input that a node can get now. */
@@ -22,7 +22,7 @@ export interface AvailableInput {
 }
 
 /** What gets through in an episode. */
-export interface Partition {
+export interface NetworkPartition {
   /** The nodes that hear each other. */
   readonly group: readonly number[];
   /** Whether a node's restart, or its jobs of one queue, must wait. */
@@ -31,16 +31,16 @@ export interface Partition {
 
 export interface ScenarioEpisode {
   readonly offer: AvailableInput;
-  readonly partition: Partition;
+  readonly partition: NetworkPartition;
   /** The partition from the moment at which the node is elected or commits. */
-  readonly afterSuccess: Partition;
+  readonly afterSuccess: NetworkPartition;
   /** How long a chain of messages may get. With 1, no answer arrives. */
   readonly hops: number;
   readonly endsInCrash?: boolean;
 }
 
 export const ELECTION_TIMER_KIND = 0;
-const SILENCE: Partition = { group: [], waits: (_at, kind) => kind !== RESTART };
+const SILENCE: NetworkPartition = { group: [], waits: (_at, kind) => kind !== RESTART };
 const MAX_CAMPAIGNS = 3;
 const SHORT_CHAINS = [0, 1, 1, 1, 2, 3];
 /** An ignored request may have to be used up, since the next one is different. */
@@ -52,12 +52,12 @@ const ANY_CHOICE_ONCE_IN = 4;
 export class EpisodeGenerator {
   readonly #cluster: Cluster;
   readonly #random: Random;
-  readonly #style: ScenarioStyle;
+  readonly #style: RandomScenarioParameters;
   readonly #nodes: readonly number[];
   /** The kind of requests, if there are any, and the kinds of the timers but the first, in the order of preference. */
   readonly #requests: readonly number[];
   #timers: readonly number[];
-  #waits: Partition["waits"];
+  #waits: NetworkPartition["waits"];
   /** The latest candidate, and that of the reign before. */
   #leader: number | undefined;
   #former: number | undefined;
@@ -65,7 +65,7 @@ export class EpisodeGenerator {
   /** By kind, the position of the latest input among those that were offered. */
   readonly #lastChoices = new Map<number, number>();
 
-  constructor(cluster: Cluster, random: Random, style: ScenarioStyle) {
+  constructor(cluster: Cluster, random: Random, style: RandomScenarioParameters) {
     this.#cluster = cluster;
     this.#random = random;
     this.#style = style;
@@ -108,7 +108,7 @@ export class EpisodeGenerator {
     campaignHops,
     reach,
     silentAfter,
-  }: LeaderTermPlan): Generator<ScenarioEpisode, Partition> {
+  }: LeaderTermPlan): Generator<ScenarioEpisode, NetworkPartition> {
     for (let campaign = 0; electorate !== undefined && campaign < MAX_CAMPAIGNS; campaign++) {
       const offer = this.#offer(
         [ELECTION_TIMER_KIND],
@@ -128,7 +128,7 @@ export class EpisodeGenerator {
   /** @param last what is special about the last episode */
   *#work(
     leader: number,
-    first: Partition,
+    first: NetworkPartition,
     episodes: number,
     last?: Partial<ScenarioEpisode>,
   ): Generator<ScenarioEpisode> {
@@ -136,7 +136,7 @@ export class EpisodeGenerator {
     const { straying, unrest } = this.#style;
     let partition = first;
     for (let episode = 1; episode <= episodes; episode++) {
-      if (random.chance(unrest)) partition = this.#partition(leader, random.pick(REACHABLE_GROUP_KINDS));
+      if (random.chance(unrest)) partition = this.#partition(leader, random.pick(PARTITION_GROUP_KINDS));
       const others = partition.group.filter((at) => at !== leader);
       const nodes = random.chance(straying) ? [...others, leader] : [leader, ...others];
       const offer = this.#offer(this.#kindsOfWork(), nodes);
@@ -153,7 +153,11 @@ export class EpisodeGenerator {
     return [...this.#timers, ...this.#requests];
   }
 
-  #episode(offer: AvailableInput, partition: Partition, afterSuccess: Partition): ScenarioEpisode {
+  #episode(
+    offer: AvailableInput,
+    partition: NetworkPartition,
+    afterSuccess: NetworkPartition,
+  ): ScenarioEpisode {
     const whole = { offer, partition, afterSuccess, hops: Infinity };
     this.#taken++;
     if (!this.#random.chance(this.#style.haste)) return whole;
@@ -199,7 +203,7 @@ export class EpisodeGenerator {
     return choices.toSorted((a, b) => Number(a === last) - Number(b === last));
   }
 
-  #partition(at: number, reach: ReachableGroupKind): Partition {
+  #partition(at: number, reach: PartitionGroupKind): NetworkPartition {
     const all = this.#nodes.length;
     const majority = majorityOf(this.#nodes.length);
     const size = { all, majority, minority: Math.max(1, majority - 1), handover: Math.max(2, majority - 1) }[
@@ -215,7 +219,7 @@ export class EpisodeGenerator {
   }
 
   /** Slows one queue, or else restarts: at the first node, at all others, or at some. */
-  #drawWaits(): Partition["waits"] {
+  #drawWaits(): NetworkPartition["waits"] {
     const random = this.#random;
     const nodes = this.#nodes;
     const { queues } = this.#cluster.rules;

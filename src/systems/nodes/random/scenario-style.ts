@@ -6,15 +6,15 @@
 import type { Random } from "../../../base/random.ts";
 
 /** Whom a node reaches. A `handover` is a minority with the former leader, or those two. Other groups leave that leader out. */
-export type ReachableGroupKind = "all" | "majority" | "minority" | "handover";
+export type PartitionGroupKind = "all" | "majority" | "minority" | "handover";
 
 /** An election, and the episodes until the next one. */
 export interface LeaderTermPlan {
   /** Without one, the leader of the last reign goes on. */
-  readonly electorate?: ReachableGroupKind;
+  readonly electorate?: PartitionGroupKind;
   /** How long a chain of messages may get in a campaign. With 2, a pre-vote is won and no vote is asked for. */
   readonly campaignHops?: number;
-  readonly reach: ReachableGroupKind;
+  readonly reach: PartitionGroupKind;
   readonly episodes: number;
   /** How many episodes the former leader gets afterwards, if it still leads. */
   readonly staleEpisodes?: number;
@@ -23,7 +23,7 @@ export interface LeaderTermPlan {
   readonly endsInCrash?: boolean;
 }
 
-export interface ScenarioStyle {
+export interface RandomScenarioParameters {
   readonly reigns: readonly LeaderTermPlan[];
   /** A wild run repeats its reigns until the budgets are used up, and prefers no nodes. */
   readonly isWild: boolean;
@@ -54,16 +54,16 @@ export interface ScenarioStyle {
 }
 
 /** What is special about a kind of scenario. */
-type Kind = (random: Random) => Partial<ScenarioStyle> & Pick<ScenarioStyle, "reigns">;
+type Kind = (random: Random) => Partial<RandomScenarioParameters> & Pick<RandomScenarioParameters, "reigns">;
 
-export const REACHABLE_GROUP_KINDS: readonly ReachableGroupKind[] = [
+export const PARTITION_GROUP_KINDS: readonly PartitionGroupKind[] = [
   "all",
   "majority",
   "minority",
   "handover",
 ];
 
-const reign = (reach: ReachableGroupKind, episodes: number): LeaderTermPlan => ({
+const reign = (reach: PartitionGroupKind, episodes: number): LeaderTermPlan => ({
   electorate: "all",
   reach,
   episodes,
@@ -75,7 +75,7 @@ const some = <T>(count: number, draw: () => T): T[] => Array.from({ length: coun
 const rivalry: Kind = (random) => ({
   reigns: [
     reign("minority", random.pick([1, 2])),
-    reign(random.pick([...REACHABLE_GROUP_KINDS, "handover"]), random.pick([1, 1, 2])),
+    reign(random.pick([...PARTITION_GROUP_KINDS, "handover"]), random.pick([1, 1, 2])),
     reign(random.pick(["all", "all", "majority", "handover"]), 1),
     ...some(Number(random.oneIn(4)), () => reign("all", 1)),
   ],
@@ -155,7 +155,7 @@ const wild: Kind = (random) => {
   return {
     reigns: some(4, () => ({
       electorate: random.pick(["all", "majority"]),
-      reach: random.pick(["all", ...REACHABLE_GROUP_KINDS]),
+      reach: random.pick(["all", ...PARTITION_GROUP_KINDS]),
       episodes: random.below(5),
       staleEpisodes: random.below(2),
     })),
@@ -176,7 +176,7 @@ const wild: Kind = (random) => {
 /** The other runs are short, and so alike that most of their calls are remembered. A wild run costs as much as several of them. */
 const WILD_ONCE_IN = 6;
 
-export function drawScenarioStyle(random: Random): ScenarioStyle {
+export function pickScenarioParameters(random: Random): RandomScenarioParameters {
   const rare = random.oneIn(4) ? random.pick([repetition, desertion]) : disruption;
   const kind = random.oneIn(WILD_ONCE_IN)
     ? wild

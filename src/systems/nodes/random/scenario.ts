@@ -10,8 +10,8 @@
 import type { Random } from "../../../base/random.ts";
 import type { StepLabel } from "../../../modelling/model/plain.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
-import type { RememberedCall } from "../calls/node-calls.ts";
-import { POINT_FAULTS, type PointFault, RESUME_QUEUE } from "../hosts/host.ts";
+import type { CachedNodeCall } from "../calls/node-calls.ts";
+import { MARKED_POINT_FAULT_KINDS, type PointFault, RESUME_JOB_QUEUE_NAME } from "../hosts/host.ts";
 import type { Cluster, NetworkFault } from "../steps/cluster.ts";
 import { crashPointBetween, crashPointWithinCall, stepChoiceForInput } from "../steps/cluster-actions.ts";
 import { actionInputKinds, RECEIVE, RESTART } from "../steps/cluster-rules.ts";
@@ -20,10 +20,10 @@ import {
   type AvailableInput,
   ELECTION_TIMER_KIND,
   EpisodeGenerator,
-  type Partition,
+  type NetworkPartition,
   type ScenarioEpisode,
 } from "./episodes.ts";
-import { drawScenarioStyle, type ScenarioStyle } from "./scenario-style.ts";
+import { pickScenarioParameters, type RandomScenarioParameters } from "./scenario-style.ts";
 
 type ScenarioStep = Pick<StepLabel, "action" | "choice">;
 type Steps = Generator<ScenarioStep, void>;
@@ -34,7 +34,7 @@ interface Sent {
   /** Its place in the chain of messages from the episode's input, from 1. A late one has 0, and no partition stops it. */
   readonly hop: number;
   /** The one under which it was sent. */
-  readonly partition: Partition;
+  readonly partition: NetworkPartition;
 }
 
 /** Nodes may answer each other for ever. */
@@ -48,13 +48,13 @@ export class RandomScenario {
   readonly #cluster: Cluster;
   readonly #random: Random;
   readonly #isLeft: (fault: string) => boolean;
-  readonly #style: ScenarioStyle;
+  readonly #style: RandomScenarioParameters;
   readonly #nodes: readonly number[];
   /** By the kinds of input. */
   readonly #actions: ReadonlyMap<number, string>;
   readonly #due: Sent[] = [];
   readonly #held = new Set<Sent>();
-  #partition: Partition;
+  #partition: NetworkPartition;
   #episode: ScenarioEpisode | undefined;
   /** By node, how many more episodes begin before its paused threads go on. */
   readonly #pausedFor: number[];
@@ -66,7 +66,7 @@ export class RandomScenario {
     this.#isLeft = isLeft;
     this.#nodes = [...cluster.locals.keys()];
     this.#pausedFor = this.#nodes.map(() => 0);
-    this.#style = drawScenarioStyle(random);
+    this.#style = pickScenarioParameters(random);
     this.#actions = new Map(actionInputKinds(cluster.rules).map(([name, kind]) => [kind, name]));
     this.#partition = { group: this.#nodes, waits: () => false };
   }
@@ -129,7 +129,7 @@ export class RandomScenario {
     for (let kind = RESTART; this.#actions.has(kind); kind--)
       for (const at of this.#nodes) {
         const [input] = this.#cluster.offers(at, kind);
-        const isPaused = this.#pausedFor[at]! > 0 && this.#actions.get(kind) === RESUME_QUEUE;
+        const isPaused = this.#pausedFor[at]! > 0 && this.#actions.get(kind) === RESUME_JOB_QUEUE_NAME;
         if (input !== undefined && !isPaused && !waits(at, kind)) return { at, kind, input };
       }
     return undefined;
@@ -203,12 +203,12 @@ export class RandomScenario {
     }
   }
 
-  #drawPointFault({ points }: RememberedCall): PointFault | undefined {
-    const possible = POINT_FAULTS.filter((fault) => points?.[fault] && this.#isLeft(fault));
+  #drawPointFault({ points }: CachedNodeCall): PointFault | undefined {
+    const possible = MARKED_POINT_FAULT_KINDS.filter((fault) => points?.[fault] && this.#isLeft(fault));
     return possible.find(() => this.#random.chance(POINT_FAULT_CHANCE));
   }
 
-  #isSuccess({ local, next }: RememberedCall): boolean {
+  #isSuccess({ local, next }: CachedNodeCall): boolean {
     const { locals } = this.#cluster.calls.nodes;
     const [before, after] = [locals.decode(local), locals.decode(next)];
     return (after.leads === true && !before.leads) || committedCount(after) > committedCount(before);

@@ -2,11 +2,16 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
-import { membersOf } from "../../../specifications/refine/members.ts";
+import { observedMembershipOf } from "../../../specifications/refine/members.ts";
 import { committedCount, logLength } from "../../../specifications/refine/observation.ts";
 import type { LocalState } from "../calls/values.ts";
-import type { RecoveryStart } from "./calm-cluster.ts";
-import { FaultFreeRun, HEARTBEATS_PER_ROUND, type RecoveryContext, type RecoveryTurn } from "./calm-run.ts";
+import type { RecoveryStartState } from "./calm-cluster.ts";
+import {
+  FaultFreeRun,
+  HEARTBEATS_PER_ROUND,
+  type RecoveryContext,
+  type StimulusWithEnsuingInputs,
+} from "./calm-run.ts";
 import { mayConfigurationDecide } from "./spared-nodes.ts";
 
 /** A leader that all its members hear gets so many rounds in a row. */
@@ -43,7 +48,7 @@ export class RecoveryAttempt extends FaultFreeRun {
   readonly #asked = new Map<string, Asked>();
   #nextId: number;
 
-  constructor(test: RecoveryContext, start: RecoveryStart) {
+  constructor(test: RecoveryContext, start: RecoveryStartState) {
     super(test, start);
     this.#nextId = test.plan.firstId;
   }
@@ -79,7 +84,7 @@ export class RecoveryAttempt extends FaultFreeRun {
   }
 
   /** The rounds that would have followed along the cycle, had it not ended the attempt. */
-  get savedRounds(): RecoveryTurn[][] {
+  get savedRounds(): StimulusWithEnsuingInputs[][] {
     const lap = this.cycle ? this.rounds.slice(this.cycle.from) : [];
     return Array.from({ length: this.cycle ? MAX_STEADY - this.#steady : 0 }, (_, i) => lap[i % lap.length]!);
   }
@@ -123,7 +128,7 @@ export class RecoveryAttempt extends FaultFreeRun {
     if (![at, ...followers].every(isThere)) return false;
     // Followers that have come so far know the members as well as the leader, which may have lost one.
     const isAtAll = followers.every(
-      (node) => !membersOf(cluster.localOf(node)) || this.followersOf(node).every(isThere),
+      (node) => !observedMembershipOf(cluster.localOf(node)) || this.followersOf(node).every(isThere),
     );
     return isAtAll && this.#hasChangeEnded(at);
   }
@@ -132,7 +137,8 @@ export class RecoveryAttempt extends FaultFreeRun {
   #hasChangeEnded(at: number): boolean {
     const { leavesJoint } = this.stimuli;
     if (leavesJoint === undefined) return true;
-    const isJoint = (node: number): boolean => membersOf(this.cluster.localOf(node))?.outgoing !== undefined;
+    const isJoint = (node: number): boolean =>
+      observedMembershipOf(this.cluster.localOf(node))?.outgoing !== undefined;
     this.stillJoint = [at, ...this.followersOf(at)].find(isJoint);
     for (const timer of leavesJoint) if (isJoint(at)) this.give(at, timer);
     return this.stillJoint === undefined;

@@ -9,14 +9,14 @@ import type { RecoveryCallCache, RecoveryNodeState } from "./trial-nodes.ts";
 const MAX_FOLLOWING = 100;
 
 /** Where a recovery begins. */
-export interface RecoveryStart {
+export interface RecoveryStartState {
   /** By node; `undefined` if it is down for good. */
   readonly nodes: readonly (RecoveryNodeState | undefined)[];
   /** The messages under way; `undefined` if they are lost. */
   readonly messages: readonly AddressedInput[] | undefined;
 }
 
-export interface FaultFreeInput {
+export interface InputAtNode {
   readonly at: number;
   readonly input: AddressedInput;
 }
@@ -28,15 +28,15 @@ export class FaultFreeCluster {
   /** The nodes that have got a message from a leader of their term, whatever they have done with it. */
   readonly reached = new Set<number>();
   /** The leaders that have lost their office, in order, each with the input at which it did. */
-  readonly deposed: (FaultFreeInput & { readonly term: number })[] = [];
+  readonly deposed: (InputAtNode & { readonly term: number })[] = [];
   readonly answered = new Set<number>();
   /** A node that has failed. No input is given after that. */
   failed: number | undefined;
   readonly #known: RecoveryCallCache;
   readonly #nodes: (RecoveryNodeState | undefined)[];
-  #due: FaultFreeInput[] = [];
+  #due: InputAtNode[] = [];
 
-  constructor(known: RecoveryCallCache, { nodes, messages }: RecoveryStart) {
+  constructor(known: RecoveryCallCache, { nodes, messages }: RecoveryStartState) {
     this.#known = known;
     this.#nodes = [...nodes];
     this.up = nodes.flatMap((node, at) => (node === undefined ? [] : at));
@@ -70,11 +70,11 @@ export class FaultFreeCluster {
   }
 
   /** Gives the inputs that are due, and those that follow from them.  @returns all that it has given */
-  settle(...more: FaultFreeInput[]): FaultFreeInput[] {
+  settle(...more: InputAtNode[]): InputAtNode[] {
     const due = this.#due;
     const most = MAX_FOLLOWING * this.up.length;
     due.push(...more);
-    const given: FaultFreeInput[] = [];
+    const given: InputAtNode[] = [];
     let next = 0;
     while (next < due.length && given.length < most && this.failed === undefined) {
       const one = due[next++]!;
@@ -87,7 +87,7 @@ export class FaultFreeCluster {
   }
 
   /** A node that is down gets nothing, and only its latest send to a peer can fail. */
-  #isStill({ at, input }: FaultFreeInput): boolean {
+  #isStill({ at, input }: InputAtNode): boolean {
     if (this.#nodes[at] === undefined) return false;
     return (
       input.kind !== "sendFailed" ||
@@ -95,7 +95,7 @@ export class FaultFreeCluster {
     );
   }
 
-  #give({ at, input }: FaultFreeInput): void {
+  #give({ at, input }: InputAtNode): void {
     const before = this.#nodes[at]!;
     const { next, caused, answered } = this.#known.call(before, input);
     this.#nodes[at] = next;

@@ -1,9 +1,9 @@
 /** A run of a cluster after its last fault, with a record of all inputs. The tests that `recovers` makes are such runs. */
 
-import { membersOf, votersOf } from "../../../specifications/refine/members.ts";
+import { observedMembershipOf, votersOf } from "../../../specifications/refine/members.ts";
 import { type AddressedInput, observationOf } from "../calls/values.ts";
-import { FaultFreeCluster, type FaultFreeInput, type RecoveryStart } from "./calm-cluster.ts";
-import type { RecoveryPlan } from "./plan.ts";
+import { FaultFreeCluster, type InputAtNode, type RecoveryStartState } from "./calm-cluster.ts";
+import type { RecoveryCheckSettings } from "./plan.ts";
 import { hasLiveQuorums } from "./spared-nodes.ts";
 import type { RecoveryCallCache } from "./trial-nodes.ts";
 
@@ -21,32 +21,32 @@ export interface RecoveryStimuli {
 /** What all runs of a model share. */
 export interface RecoveryContext {
   readonly known: RecoveryCallCache;
-  readonly plan: RecoveryPlan;
+  readonly plan: RecoveryCheckSettings;
   readonly stimuli: RecoveryStimuli;
 }
 
 /** A timer or a request, and all inputs that the nodes got until the next one. Among them is the stimulus itself. */
-export interface RecoveryTurn {
-  readonly stimulus: FaultFreeInput;
-  readonly given: readonly FaultFreeInput[];
+export interface StimulusWithEnsuingInputs {
+  readonly stimulus: InputAtNode;
+  readonly given: readonly InputAtNode[];
 }
 
 export class FaultFreeRun {
   readonly cluster: FaultFreeCluster;
   /** The inputs that were due at the start, and those that followed from them. */
-  readonly opening: FaultFreeInput[] = [];
-  readonly rounds: RecoveryTurn[][] = [];
-  protected readonly plan: RecoveryPlan;
+  readonly opening: InputAtNode[] = [];
+  readonly rounds: StimulusWithEnsuingInputs[][] = [];
+  protected readonly plan: RecoveryCheckSettings;
   protected readonly stimuli: RecoveryStimuli;
 
-  constructor({ known, plan, stimuli }: RecoveryContext, start: RecoveryStart) {
+  constructor({ known, plan, stimuli }: RecoveryContext, start: RecoveryStartState) {
     this.cluster = new FaultFreeCluster(known, start);
     this.plan = plan;
     this.stimuli = stimuli;
   }
 
   /** All inputs that a node has got, and those that it would get in some further rounds. */
-  inputsOf(node: number, further: readonly RecoveryTurn[][]): AddressedInput[] {
+  inputsOf(node: number, further: readonly StimulusWithEnsuingInputs[][]): AddressedInput[] {
     const later = [...this.rounds, ...further].flat().flatMap(({ given }) => given);
     return [...this.opening, ...later].flatMap(({ at, input }) => (at === node ? input : []));
   }
@@ -60,7 +60,7 @@ export class FaultFreeRun {
 
   /** The other members that are up, as a node sees them. */
   protected followersOf(at: number): number[] {
-    const members = membersOf(this.cluster.localOf(at));
+    const members = observedMembershipOf(this.cluster.localOf(at));
     const all = members && [...votersOf(members), ...(members.learners ?? [])];
     return this.cluster.up.filter((node) => node !== at && (all?.includes(node) ?? true));
   }
@@ -76,7 +76,7 @@ export class FaultFreeRun {
   }
 
   /** Gives a node a timer or a request in the current round.  @returns all inputs that the nodes have got */
-  protected give(at: number, input: AddressedInput): FaultFreeInput[] {
+  protected give(at: number, input: AddressedInput): InputAtNode[] {
     const stimulus = { at, input };
     const given = this.cluster.settle(stimulus);
     if (given.length > 0) this.rounds.at(-1)!.push({ stimulus, given });

@@ -2,7 +2,7 @@
 
 import type { Json } from "../hosts/host.ts";
 
-export interface RecoveryPlan {
+export interface RecoveryCheckSettings {
   readonly elects: readonly string[];
   readonly keepsAlive: readonly string[];
   /** The timers that have a leader leave a joint configuration; `undefined` if a change of members need not end. */

@@ -15,22 +15,22 @@ import type { AddressedInput } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 import type { ClusterDraft } from "../steps/state.ts";
 import { RecoveryAttempt, reportsCommitProgress } from "./attempt.ts";
-import type { FaultFreeCluster, RecoveryStart } from "./calm-cluster.ts";
-import type { FaultFreeRun, RecoveryStimuli, RecoveryTurn } from "./calm-run.ts";
+import type { FaultFreeCluster, RecoveryStartState } from "./calm-cluster.ts";
+import type { FaultFreeRun, RecoveryStimuli, StimulusWithEnsuingInputs } from "./calm-run.ts";
 import { LeaderStabilityRun } from "./leader-watch.ts";
-import type { RecoveryPlan } from "./plan.ts";
-import { lostLeadersText, recoveryNodeFailureText, stuckRecoveryText } from "./stuck-text.ts";
+import type { RecoveryCheckSettings } from "./plan.ts";
+import { deposedLeadersText, recoveryNodeFailureText, stuckRecoveryText } from "./stuck-text.ts";
 import { RecoveryCallCache } from "./trial-nodes.ts";
 
 /** When so many local states or answers are remembered, all are dropped. */
 const [MAX_NODES, MAX_ANSWERS] = [2 ** 18, 2 ** 22];
 
-export class RecoveryTest {
+export class ClusterRecoveryChecker {
   readonly #calls: () => NodeCallCache;
-  readonly #plan: RecoveryPlan;
+  readonly #plan: RecoveryCheckSettings;
   #memory: Memory | undefined;
 
-  constructor(calls: () => NodeCallCache, plan: RecoveryPlan) {
+  constructor(calls: () => NodeCallCache, plan: RecoveryCheckSettings) {
     this.#calls = calls;
     this.#plan = plan;
   }
@@ -50,7 +50,7 @@ export class RecoveryTest {
 class Memory {
   readonly calls: NodeCallCache;
   readonly known: RecoveryCallCache;
-  readonly plan: RecoveryPlan;
+  readonly plan: RecoveryCheckSettings;
   readonly stimuli: RecoveryStimuli;
   /** The sets of nodes that may be down, the small ones first. */
   readonly #downs: readonly (readonly number[])[];
@@ -59,7 +59,7 @@ class Memory {
   /** The keys of the cycles that the real nodes have gone round at length. */
   readonly #confirmedCycles = new Set<string>();
 
-  constructor(calls: NodeCallCache, plan: RecoveryPlan) {
+  constructor(calls: NodeCallCache, plan: RecoveryCheckSettings) {
     const known = new RecoveryCallCache(calls);
     const timer = (name: string): AddressedInput => known.inputOf({ kind: "timer", name });
     const requests = new Map<number, AddressedInput>();
@@ -96,7 +96,7 @@ class Memory {
   }
 
   /** Of several leaders, each beats first in one test. */
-  #test(start: RecoveryStart, down: readonly number[]): Answer {
+  #test(start: RecoveryStartState, down: readonly number[]): Answer {
     const leaders = start.nodes.flatMap((node, at) => (node?.local.leads ? at : []));
     for (const first of [0, ...leaders.slice(1)]) {
       const answer = this.#testFrom(first, start, down);
@@ -106,7 +106,7 @@ class Memory {
   }
 
   /** The cluster passes if it keeps a leader with any node's timer due first. */
-  #watchLeaders(start: RecoveryStart, down: readonly number[]): Answer {
+  #watchLeaders(start: RecoveryStartState, down: readonly number[]): Answer {
     let shown: LeaderStabilityRun | undefined;
     for (const order of rotationsOf(upIn(start))) {
       const watch = new LeaderStabilityRun(this, start);
@@ -115,10 +115,10 @@ class Memory {
       if (watch.cluster.failed !== undefined) break;
     }
     this.#confirm(shown!, start, []);
-    return recoveryNodeFailureText(shown!, down) ?? lostLeadersText(shown!, down);
+    return recoveryNodeFailureText(shown!, down) ?? deposedLeadersText(shown!, down);
   }
 
-  #testFrom(first: number, start: RecoveryStart, down: readonly number[]): Answer {
+  #testFrom(first: number, start: RecoveryStartState, down: readonly number[]): Answer {
     const failures: RecoveryAttempt[] = [];
     for (const timeouts of timeoutOrders(upIn(start))) {
       const attempt = new RecoveryAttempt(this, start);
@@ -136,7 +136,11 @@ class Memory {
   }
 
   /** Repeats a run on the real nodes. */
-  #confirm(run: FaultFreeRun, { nodes }: RecoveryStart, further: readonly RecoveryTurn[][]): void {
+  #confirm(
+    run: FaultFreeRun,
+    { nodes }: RecoveryStartState,
+    further: readonly StimulusWithEnsuingInputs[][],
+  ): void {
     for (const at of run.cluster.up) this.known.confirm(nodes[at]!, run.inputsOf(at, further));
   }
 }
@@ -154,7 +158,7 @@ function requireCommitsShown(cluster: FaultFreeCluster): void {
     );
 }
 
-const upIn = ({ nodes }: RecoveryStart): number[] => nodes.flatMap((node, at) => (node ? at : []));
+const upIn = ({ nodes }: RecoveryStartState): number[] => nodes.flatMap((node, at) => (node ? at : []));
 
 const rotationsOf = (nodes: readonly number[]): number[][] =>
   nodes.map((_, i) => [...nodes.slice(i), ...nodes.slice(0, i)]);

@@ -1,6 +1,11 @@
 /** Decides whether the voters can spare the nodes that are down. Nodes may disagree about who the voters are. */
 
-import { isQuorum, type Members, membersOf, votersOf } from "../../../specifications/refine/members.ts";
+import {
+  isQuorum,
+  type Members,
+  observedMembershipOf,
+  votersOf,
+} from "../../../specifications/refine/members.ts";
 import { committedCount, logLength, type Observation } from "../../../specifications/refine/observation.ts";
 
 /** By node; `undefined` if it is down. */
@@ -31,7 +36,7 @@ export const mayConfigurationDecide = (nodes: Nodes, node: number): boolean =>
 function decidingViews(nodes: Nodes): View[] {
   const everyone = { voters: [...nodes.keys()] };
   const views = nodes
-    .flatMap((seen, at) => (seen ? { at, seen, members: membersOf(seen) ?? everyone } : []))
+    .flatMap((seen, at) => (seen ? { at, seen, members: observedMembershipOf(seen) ?? everyone } : []))
     .filter(({ members }) => members.voters.length > 0);
   const voters = views.filter(({ at, members }) => votersOf(members).includes(at));
   return views.filter((view) => !voters.some((voter) => lagsBehind(view, voter)));

@@ -6,10 +6,10 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { throwIfAbandoned } from "../../../modelling/model/abandoned.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { callReportAfterHistory, mismatchError } from "../calls/mismatch.ts";
-import { type NodeCallCache, startInput } from "../calls/node-calls.ts";
-import { areSameOutcome, type CallOutcome, type CallReport } from "../calls/outcome.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
+import { nodeCallResultAfterHistory, outcomeMismatchError } from "../calls/mismatch.ts";
+import { type NodeCallCache, nodeStartInput } from "../calls/node-calls.ts";
+import { areSameOutcome, type CallOutcome, type NodeCallResult } from "../calls/outcome.ts";
 import { type AddressedInput, type LocalState, printAddressedInput } from "../calls/values.ts";
 import { HostError } from "../hosts/host.ts";
 
@@ -22,7 +22,7 @@ export interface RecoveryNodeState {
   readonly local: LocalState;
   /** The last of the inputs that first led here. */
   readonly history: Link | undefined;
-  readonly calls: Map<AddressedInput, RecoveryCall>;
+  readonly calls: Map<AddressedInput, RecoveryCallOutcome>;
 }
 
 interface Link {
@@ -30,7 +30,7 @@ interface Link {
   readonly before: Link | undefined;
 }
 
-export interface RecoveryCall {
+export interface RecoveryCallOutcome {
   readonly next: RecoveryNodeState;
   /** The messages that it sends, and the jobs that it hands out. */
   readonly caused: readonly AddressedInput[];
@@ -73,11 +73,11 @@ export class RecoveryCallCache {
   }
 
   startOf({ local }: RecoveryNodeState): AddressedInput {
-    return this.inputOf(startInput(this.#calls.nodes, local._host));
+    return this.inputOf(nodeStartInput(this.#calls.nodes, local._host));
   }
 
   /** @param input a result of {@link inputOf} */
-  call(node: RecoveryNodeState, input: AddressedInput): RecoveryCall {
+  call(node: RecoveryNodeState, input: AddressedInput): RecoveryCallOutcome {
     return node.calls.get(input) ?? this.#make(node, input);
   }
 
@@ -89,7 +89,7 @@ export class RecoveryCallCache {
   confirm(start: RecoveryNodeState, inputs: readonly AddressedInput[]): void {
     let node = start;
     let history = start.history;
-    const lastRepeats = new Map<RecoveryCall, [RecoveryNodeState, Link]>();
+    const lastRepeats = new Map<RecoveryCallOutcome, [RecoveryNodeState, Link]>();
     for (const [i, input] of inputs.entries()) {
       const call = this.call(node, input);
       if (history !== node.history) {
@@ -125,20 +125,24 @@ export class RecoveryCallCache {
     ] as const;
     if (areSameOutcome(...outcomes)) return;
     if (history.length <= MAX_COMPARED)
-      throw mismatchError(this.#calls.nodes, { local: node.local, histories, input, outcomes });
+      throw outcomeMismatchError(this.#calls.nodes, { local: node.local, histories, input, outcomes });
     // To shorten such a history would take minutes.
     throw new HostError(
-      `the dump leaves out state that matters, or a node does not do the same twice: ${showOwner(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printAddressedInput(input)}`,
+      `the dump leaves out state that matters, or a node does not do the same twice: ${roundOwnerText(node.local._host.node)} has the same dump after ${histories[0].length} and ${history.length} inputs, but then does different things with ${printAddressedInput(input)}`,
     );
   }
 
-  #run({ local }: RecoveryNodeState, history: readonly AddressedInput[], input: AddressedInput): CallReport {
+  #run(
+    { local }: RecoveryNodeState,
+    history: readonly AddressedInput[],
+    input: AddressedInput,
+  ): NodeCallResult {
     throwIfAbandoned();
-    return this.#calls.noteLost(callReportAfterHistory(this.#calls.nodes, { local, input }, history));
+    return this.#calls.noteLost(nodeCallResultAfterHistory(this.#calls.nodes, { local, input }, history));
   }
 
-  #make(node: RecoveryNodeState, input: AddressedInput): RecoveryCall {
-    const run = (): CallReport => this.#run(node, listOf(node.history), input);
+  #make(node: RecoveryNodeState, input: AddressedInput): RecoveryCallOutcome {
+    const run = (): NodeCallResult => this.#run(node, listOf(node.history), input);
     const { outcome } = this.#calls.recall(node.local, input, run);
     const { caused, answered } = effectsOf(outcome);
     const call = {
@@ -161,7 +165,7 @@ export class RecoveryCallCache {
   }
 }
 
-function effectsOf({ effects }: CallOutcome): Omit<RecoveryCall, "next"> {
+function effectsOf({ effects }: CallOutcome): Omit<RecoveryCallOutcome, "next"> {
   return {
     caused: effects.flatMap((one) => (one.kind === "message" || one.kind === "job" ? one : [])),
     answered: effects.flatMap((one) => (one.kind === "answer" ? one.id : [])),

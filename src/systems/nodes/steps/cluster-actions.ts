@@ -5,19 +5,19 @@ import type { Action, Parameters } from "../../../modelling/model/model.ts";
 import type { StepLabel } from "../../../modelling/model/plain.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { ComputedDomain } from "../../../modelling/schema/received.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import { printJson } from "../calls/print-json.ts";
 import { type AddressedInput, printAddressedInput } from "../calls/values.ts";
-import { type Json, POINT_FAULTS, type PointFault } from "../hosts/host.ts";
+import { type Json, MARKED_POINT_FAULT_KINDS, type PointFault } from "../hosts/host.ts";
 import { type Cluster, type ConsumedInput, LOCALS, NETWORK_FAULTS } from "./cluster.ts";
-import { actionInputKinds, type ClusterRules, RECEIVE, RESTART } from "./cluster-rules.ts";
+import { actionInputKinds, type ClusterEnvironment, RECEIVE, RESTART } from "./cluster-rules.ts";
 import { DeviationBoundedScheduler } from "./deviations.ts";
 import type { NodeMove, PossibleNodeMoves } from "./node-moves.ts";
 import { clusterParameterDomain } from "./offered.ts";
-import { PHASE_AFTER_SCRIPT, PHASE_AWAITING_QUIET } from "./preparation.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT, PHASE_AWAITING_QUIESCENCE } from "./preparation.ts";
 import {
   type ClusterDraft,
-  type clusterFieldsOf,
+  type clusterStateFieldTypes,
   loadDraftIntoCluster,
   storeClusterInDraft,
 } from "./state.ts";
@@ -61,13 +61,17 @@ type Choice = {
 
 export class ClusterActions {
   readonly #cluster: () => Cluster;
-  readonly #rules: ClusterRules;
-  readonly #fields: ReturnType<typeof clusterFieldsOf>;
+  readonly #rules: ClusterEnvironment;
+  readonly #fields: ReturnType<typeof clusterStateFieldTypes>;
   /** The kind of input of each action. */
   readonly #kinds: ReadonlyMap<string, number>;
   readonly #deviations = new WeakMap<Cluster, DeviationBoundedScheduler>();
 
-  constructor(cluster: () => Cluster, rules: ClusterRules, fields: ReturnType<typeof clusterFieldsOf>) {
+  constructor(
+    cluster: () => Cluster,
+    rules: ClusterEnvironment,
+    fields: ReturnType<typeof clusterStateFieldTypes>,
+  ) {
     this.#cluster = cluster;
     this.#rules = rules;
     this.#fields = fields;
@@ -90,7 +94,7 @@ export class ClusterActions {
       const moves = cluster.start();
       this.deviationsOf(cluster)?.start(moves);
       // With this phase, `storeClusterInDraft` does not mark the first state as prepared.
-      cluster.phase = PHASE_AWAITING_QUIET;
+      cluster.phase = PHASE_AWAITING_QUIESCENCE;
       storeClusterInDraft(cluster, draft);
     };
     return { parameters: {}, body };
@@ -137,11 +141,11 @@ export class ClusterActions {
 
   /** The faults `pause` and `fail`. The verdict explains why one is absent, which the name of the fault alone would not. */
   get pointFaults(): { readonly [name: string]: Action<ClusterDraft> } {
-    const faults = POINT_FAULTS.map((fault) => {
+    const faults = MARKED_POINT_FAULT_KINDS.map((fault) => {
       const place = clusterParameterDomain({
         choose: (s: ClusterDraft) =>
           this.#atEachNode(s, (cluster, at) => this.#faultPlaces(cluster, at, fault)),
-        print: ({ at, input, point }) => `${showOwner(at)} in ${printAddressedInput(input)} at ${point}`,
+        print: ({ at, input, point }) => `${roundOwnerText(at)} in ${printAddressedInput(input)} at ${point}`,
         nodeOf: ({ at }) => at,
       });
       return [fault, { ...this.#action(fault, { place }), mayBeAbsent: true }];
@@ -162,7 +166,8 @@ export class ClusterActions {
     if (fault === undefined) return deviations![action as Deviation](choice.at);
     const at = choice.message.to!;
     const message = cluster.calls.nodes.inputs.numberOf(choice.message);
-    const isEnabled = cluster.phase === PHASE_AFTER_SCRIPT && cluster.exposedTo(fault, at).includes(message);
+    const isEnabled =
+      cluster.phase === PHASE_AFTER_STARTUP_SCRIPT && cluster.exposedTo(fault, at).includes(message);
     return isEnabled && (deviations ?? cluster).disturb(fault, at, message);
   }
 
@@ -210,9 +215,11 @@ export class ClusterActions {
 
   #find(cluster: Cluster, action: string, choice: Choice): NodeStep | undefined {
     if (action === "crash")
-      return cluster.phase === PHASE_AFTER_SCRIPT ? this.#findCrash(cluster, choice.point) : undefined;
+      return cluster.phase === PHASE_AFTER_STARTUP_SCRIPT
+        ? this.#findCrash(cluster, choice.point)
+        : undefined;
     if (this.#isPointFault(action))
-      return cluster.phase === PHASE_AFTER_SCRIPT
+      return cluster.phase === PHASE_AFTER_STARTUP_SCRIPT
         ? this.#findFault(cluster, action, choice.place)
         : undefined;
     const { inputs } = cluster.calls.nodes;
@@ -341,5 +348,5 @@ export const crashPointBetween = (at: number, { lostWrites }: NodeMove): CrashPo
 function printCrashPoint({ at, within, lostWrites }: CrashPoint): string {
   const when =
     within && ` in ${printAddressedInput(within.input)} after ${within.effects} of ${within.of} effects`;
-  return `${showOwner(at)}${when ?? ""}${lostWrites ? ` without ${lostWritesText(lostWrites)}` : ""}`;
+  return `${roundOwnerText(at)}${when ?? ""}${lostWrites ? ` without ${lostWritesText(lostWrites)}` : ""}`;
 }

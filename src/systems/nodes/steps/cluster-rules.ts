@@ -13,7 +13,7 @@ import type { ClientRequests } from "./requests.ts";
 import type { DeliveryScheduleType } from "./schedule.ts";
 
 /** The environment of the nodes at given bounds. */
-export interface ClusterRules extends ObserverRules {
+export interface ClusterEnvironment extends ObserverRules {
   readonly network: NetworkKind;
   readonly queues: readonly string[];
   /** The budgets above 0, in this order: the timers, `sendFailed`, `request`. */
@@ -55,7 +55,7 @@ export interface ClusterRules extends ObserverRules {
 }
 
 /** Whether deviations, a total of inputs or a script leave out runs that the budgets allow. */
-export const hasRunRestrictions = ({ deviations, inputs, script }: ClusterRules): boolean =>
+export const hasSearchRestrictions = ({ deviations, inputs, script }: ClusterEnvironment): boolean =>
   deviations > 0 || inputs > 0 || script.length > 0;
 
 /** Two kinds of input without a budget. A crash between calls counts as a restart. Kinds from 0 on are indices of budgets. */
@@ -65,7 +65,7 @@ export const [RECEIVE, RESTART] = [-1, -2];
 export function actionInputKinds({
   queues,
   budgets,
-}: ClusterRules): (readonly [name: string, kind: number])[] {
+}: ClusterEnvironment): (readonly [name: string, kind: number])[] {
   const names = [...queues, "restart", "receive", ...budgets.map(([name]) => name)];
   return names.map((name, i) => [name, RESTART - queues.length + i]);
 }

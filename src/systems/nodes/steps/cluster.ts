@@ -6,17 +6,17 @@
  * and reads the result. The search runs the faster code of `packed-steps.ts`, which calls the parts of `give` itself.
  */
 
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import { internValue, type NodeCallCache } from "../calls/node-calls.ts";
 import { firstPendingInput } from "../calls/open-inputs.ts";
 import type { AddressedInput } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
-import { actionInputKinds, type ClusterRules, RECEIVE, RESTART } from "./cluster-rules.ts";
+import { actionInputKinds, type ClusterEnvironment, RECEIVE, RESTART } from "./cluster-rules.ts";
 import { MemoTable } from "./memo-table.ts";
 import { Network } from "./network.ts";
 import { EMPTY_ANSWER_LIST_ID, type NodeMove, NodeMoveTable } from "./node-moves.ts";
 import { EMPTY_OBSERVATION_ID, MemoizedObserver } from "./observer-table.ts";
-import { PHASE_AFTER_SCRIPT, startupScriptPhase } from "./preparation.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT, startupScriptPhase } from "./preparation.ts";
 import { appendClientRequest, recordRequestAnswers } from "./requests.ts";
 
 /** The slots of a state. Local states, inboxes, the used budgets and perhaps the schedule follow them. */
@@ -46,9 +46,9 @@ export class Cluster {
   readonly schedule: number;
   readonly calls: NodeCallCache;
   readonly moves: NodeMoveTable;
-  readonly rules: ClusterRules;
+  readonly rules: ClusterEnvironment;
   /** How far the current state has got in the script of a prepared start; see {@link enter}. */
-  phase = PHASE_AFTER_SCRIPT;
+  phase = PHASE_AFTER_STARTUP_SCRIPT;
   readonly #network: Network;
   readonly #drops: boolean;
   readonly #isSymmetric: boolean;
@@ -67,7 +67,7 @@ export class Cluster {
   );
 
   /** @param drops whether steps drop the messages that their receivers ignore */
-  constructor(calls: NodeCallCache, rules: ClusterRules, drops: boolean) {
+  constructor(calls: NodeCallCache, rules: ClusterEnvironment, drops: boolean) {
     const { count, inputs } = calls.nodes;
     const { budgets, types } = rules;
     this.calls = calls;
@@ -130,9 +130,9 @@ export class Cluster {
     return moves;
   }
 
-  /** Sets {@link phase} for a state that was just loaded. If it is `PHASE_AFTER_SCRIPT`, the caller must mark each successor as prepared. */
+  /** Sets {@link phase} for a state that was just loaded. If it is `PHASE_AFTER_STARTUP_SCRIPT`, the caller must mark each successor as prepared. */
   enter(isPrepared: boolean): void {
-    this.phase = PHASE_AFTER_SCRIPT;
+    this.phase = PHASE_AFTER_STARTUP_SCRIPT;
     if (isPrepared) return;
     const kinds = actionInputKinds(this.rules).filter(([, kind]) => kind < 0);
     const isBusy = (at: number): boolean =>
@@ -142,7 +142,7 @@ export class Cluster {
       this.#usedInAll(),
       ![...this.locals.keys()].some(isBusy),
     );
-    if (this.phase === PHASE_AFTER_SCRIPT) this.calls.notePrepared();
+    if (this.phase === PHASE_AFTER_STARTUP_SCRIPT) this.calls.notePrepared();
   }
 
   /** The inputs of one kind that a node can get now. */
@@ -173,7 +173,7 @@ export class Cluster {
     if (!isIgnored) return whole;
     const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted, requests } = this.rules;
     // Even an ignored input uses up its budget, which matters if a property counts it or a script waits for it.
-    if (kind >= 0 && (isEveryStepCounted || this.phase !== PHASE_AFTER_SCRIPT)) return whole;
+    if (kind >= 0 && (isEveryStepCounted || this.phase !== PHASE_AFTER_STARTUP_SCRIPT)) return whole;
     // An ignored request is still a step if a property can see it, or if a later request, which may differ, waits behind it.
     if (kind === this.#request)
       return isEveryMessageDue || isEveryRequestSeen || this.state[this.used + kind]! + 1 < requests.length
@@ -201,9 +201,9 @@ export class Cluster {
     for (let timer = 0; timer < this.#request; timer++)
       left = 2 * left + Number(state[used + timer]! < this.#offers[timer]!.length);
     return (
-      (this.rules.script.length - PHASE_AFTER_SCRIPT) * (this.#isInputLeft() ? left + 1 : 0) +
+      (this.rules.script.length - PHASE_AFTER_STARTUP_SCRIPT) * (this.#isInputLeft() ? left + 1 : 0) +
       this.phase -
-      PHASE_AFTER_SCRIPT
+      PHASE_AFTER_STARTUP_SCRIPT
     );
   }
 
@@ -248,7 +248,7 @@ export class Cluster {
     return this.#observer.objecting(
       ado,
       "no-trap",
-      `${showOwner(at)} answers a request that no client has made`,
+      `${roundOwnerText(at)} answers a request that no client has made`,
     );
   }
 
@@ -322,7 +322,7 @@ export class Cluster {
 
   /** Whether the script and `symmetric` allow a node an input with a budget. */
   #isAllowed(at: number, kind: number): boolean {
-    if (this.phase === PHASE_AFTER_SCRIPT)
+    if (this.phase === PHASE_AFTER_STARTUP_SCRIPT)
       return at === 0 || kind >= this.#request || !this.#isSymmetric || this.#hasTimerFired();
     const [name, node] = this.rules.script[this.phase] ?? [];
     return node === at && name === this.rules.budgets[kind]![0];

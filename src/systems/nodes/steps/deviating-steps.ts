@@ -1,18 +1,18 @@
 /** Takes all steps of a packed state that {@link DeviationBoundedScheduler} allow. Most states have one, so the lists of `site-steps.ts` would not pay. */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
+import type { PackedSuccessorGenerator } from "../../../modelling/model/packed-steps.ts";
 import { type Cluster, type ConsumedInput, NETWORK_FAULTS } from "./cluster.ts";
 import { actionInputKinds, RESTART } from "./cluster-rules.ts";
 import type { DeviationBoundedScheduler } from "./deviations.ts";
 import { PackedCluster } from "./packed-cluster.ts";
 import { movesWithMidCallFault, type NodeFault, nodeFaultsOf } from "./site-steps.ts";
 
-type Take = Parameters<PackedSteps["expand"]>[2];
+type Take = Parameters<PackedSuccessorGenerator["expand"]>[2];
 
 const UNTOLD: readonly string[] = [];
 
-export class DeviationBoundedSteps implements PackedSteps {
+export class DeviationBoundedSteps implements PackedSuccessorGenerator {
   readonly #cluster: Cluster;
   readonly #deviations: DeviationBoundedScheduler;
   readonly #kinds: ReturnType<typeof actionInputKinds>;

@@ -9,26 +9,26 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
 import { internValue } from "../calls/node-calls.ts";
 import type { PendingInput } from "../calls/open-inputs.ts";
-import { RESUME_QUEUE } from "../hosts/host.ts";
+import { RESUME_JOB_QUEUE_NAME } from "../hosts/host.ts";
 import type { Cluster, ConsumedInput, NetworkFault } from "./cluster.ts";
-import { actionInputKinds, type ClusterRules, RECEIVE, RESTART } from "./cluster-rules.ts";
+import { actionInputKinds, type ClusterEnvironment, RECEIVE, RESTART } from "./cluster-rules.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./node-moves.ts";
-import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT } from "./preparation.ts";
 import type { DeliverySchedule, DeliveryScheduleType } from "./schedule.ts";
 
 /** The actions that only change the schedule. */
 export const SCHEDULE_DEVIATION_ACTIONS: readonly string[] = ["delay", "isolate", "heal"];
 
 /** @throws BoundsError if the harness has taken the name of a deviation */
-export function refuseDeviationNameClash(model: string, rules: ClusterRules): void {
+export function refuseDeviationNameClash(model: string, rules: ClusterEnvironment): void {
   const [taken] = actionInputKinds(rules).find(([name]) => SCHEDULE_DEVIATION_ACTIONS.includes(name)) ?? [];
   if (taken !== undefined)
     throw new BoundsError(`${model}: deviations has an action ${taken}: rename the harness's`);
 }
 
-export function deviationsRemark(
-  { deviations, canCrash, queues }: ClusterRules,
+export function scheduleDeviationsRemark(
+  { deviations, canCrash, queues }: ClusterEnvironment,
   isSymmetric: boolean,
 ): string {
   const times = deviations === 1 ? "once" : `${deviations} times`;
@@ -152,7 +152,7 @@ export class DeviationBoundedScheduler {
   }
 
   get #mayDeviate(): boolean {
-    return this.#cluster.phase === PHASE_AFTER_SCRIPT && this.#canPay(1);
+    return this.#cluster.phase === PHASE_AFTER_STARTUP_SCRIPT && this.#canPay(1);
   }
 
   #canPay(price: number): boolean {
@@ -247,7 +247,8 @@ export class DeviationBoundedScheduler {
         list.flatMap((one) => {
           if (typeof one === "number") return one;
           // A paused thread is held back from the beginning, or every pause would need a deviation to have an effect.
-          const isHeld = one.kind === "job" && one.queue === RESUME_QUEUE && pointFaults.includes("pause");
+          const isHeld =
+            one.kind === "job" && one.queue === RESUME_JOB_QUEUE_NAME && pointFaults.includes("pause");
           return one.kind === "job" && !isHeld ? this.#placed.at(at, internValue(inputs, one)) : [];
         });
       const jobs = { at, open: numbersOf(locals.decode(move.local)._host.open ?? []) };

@@ -3,8 +3,8 @@
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { BitPosition } from "../../../modelling/schema/drafts/layout.ts";
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
-import type { ScalarArrayPlace } from "../../../modelling/schema/types/array.ts";
-import { fieldAddress, type RecordPlace } from "../../../modelling/schema/types/record.ts";
+import type { MutableScalarArrayType } from "../../../modelling/schema/types/array.ts";
+import { fieldAddress, type MutableRecordType } from "../../../modelling/schema/types/record.ts";
 import type { Cluster } from "./cluster.ts";
 
 /** Where a number lies. In generated code, `word` may be an expression. */
@@ -29,10 +29,10 @@ export function fieldBitLocation(
   });
   if (inner === undefined) return field(at as BitPosition, type as Scalar<unknown>);
   if (typeof inner === "number") {
-    const cells = type as ScalarArrayPlace<unknown>;
+    const cells = type as MutableScalarArrayType<unknown>;
     return field(cells.positionOf(at, inner), cells.item);
   }
-  const fields = new Map((type as RecordPlace<object, unknown>).fields);
+  const fields = new Map((type as MutableRecordType<object, unknown>).fields);
   return field(fieldAddress(at, inner) as BitPosition, fields.get(inner) as Scalar<unknown>);
 }
 

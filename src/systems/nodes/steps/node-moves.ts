@@ -2,11 +2,11 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { diskAfter, disksAfterCrash, isDiskEffect } from "../calls/disk.ts";
-import { internValue, isNoOpCall, type NodeCallCache, type RememberedCall } from "../calls/node-calls.ts";
+import { type CachedNodeCall, internValue, isNoOpCall, type NodeCallCache } from "../calls/node-calls.ts";
 import type { AddressedInput } from "../calls/values.ts";
 import type { PointFault, Stored } from "../hosts/host.ts";
 import { MemoTable } from "./memo-table.ts";
-import { observeStep, type PartialCall } from "./observe-step.ts";
+import { type CallWithEffectPrefix, observeStep } from "./observe-step.ts";
 import type { MemoizedObserver } from "./observer-table.ts";
 import type { RequestAnswer } from "./requests.ts";
 
@@ -19,7 +19,7 @@ export interface NodeMove {
   /** What the observer sees of the move, as a number of the `MemoizedObserver`. */
   readonly sight: number;
   /** The calls within the move, each with the number of its effects that happen. `undefined` stands for a crash. */
-  readonly parts: readonly (PartialCall | undefined)[];
+  readonly parts: readonly (CallWithEffectPrefix | undefined)[];
   /** How many unsynced writes its crash loses. */
   readonly lostWrites: number;
 }
@@ -32,7 +32,7 @@ export interface MidCallCrash {
 
 /** What a node can do with one input. */
 export interface PossibleNodeMoves {
-  readonly call: RememberedCall;
+  readonly call: CachedNodeCall;
   readonly isIgnored: boolean;
   readonly whole: NodeMove;
   /** The crashes within the call that are worth trying. */
@@ -41,7 +41,7 @@ export interface PossibleNodeMoves {
   readonly crashes: (NodeMove | undefined)[];
 }
 
-/** The part of `ClusterRules` that decides where a crash is worth trying. */
+/** The part of `ClusterEnvironment` that decides where a crash is worth trying. */
 interface CutRules {
   readonly deviations: number;
   readonly isEveryMessageDue: boolean;
@@ -124,7 +124,7 @@ export class NodeMoveTable {
    * before a send or a job is like one after it. Then only those before stores and syncs count, and those before answers if a
    * property can notice a missing answer.
    */
-  cutsOf(call: RememberedCall): MidCallCrash[] {
+  cutsOf(call: CachedNodeCall): MidCallCrash[] {
     const { isEveryMessageDue, isEveryRequestSeen, isEveryStepCounted } = this.#rules;
     return call.effects.flatMap((effect, i) => {
       const { kind } = typeof effect === "number" ? { kind: "send" } : effect;
@@ -143,7 +143,7 @@ export class NodeMoveTable {
     return { call, isIgnored: isNoOpCall(call), whole, cuts: this.cutsOf(call), crashes: [] };
   }
 
-  #crashAfter(local: number, part: PartialCall | undefined, lostWrites: number): NodeMove {
+  #crashAfter(local: number, part: CallWithEffectPrefix | undefined, lostWrites: number): NodeMove {
     const down = stateAfterCrash(this.#calls, local, part, lostWrites);
     return { ...this.start(down, true, part === undefined ? [undefined] : [part, undefined]), lostWrites };
   }
@@ -180,7 +180,7 @@ export class NodeMoveTable {
 export function stateAfterCrash(
   calls: NodeCallCache,
   local: number,
-  part: PartialCall | undefined,
+  part: CallWithEffectPrefix | undefined,
   lostWrites = 0,
 ): number {
   return calls.down(
@@ -196,7 +196,7 @@ export const crashStatesBetweenCalls = (calls: NodeCallCache, local: number): nu
   );
 
 /** What can be stored after a crash, by the number of lost writes. */
-function remainsAfter(calls: NodeCallCache, local: number, part: PartialCall | undefined): Stored[] {
+function remainsAfter(calls: NodeCallCache, local: number, part: CallWithEffectPrefix | undefined): Stored[] {
   const { _host } = calls.nodes.locals.decode(local);
   return disksAfterCrash(diskAfter(_host, part?.call.effects.slice(0, part.effects) ?? []));
 }

@@ -3,7 +3,7 @@
 import type { Domain } from "../../../modelling/schema/domain.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
 import { ComputedDomain } from "../../../modelling/schema/received.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 
 export function clusterParameterDomain<D, V>(parts: {
   choose(state: D): readonly V[];
@@ -21,6 +21,6 @@ export function clusterParameterDomain<D, V>(parts: {
     loopSource: (...given) => chosen.loopSource(...given),
     choices: (current, draft) => chosen.choices(current, draft),
     print: parts.print,
-    nodesIn: (value) => [showOwner(parts.nodeOf(value))],
+    nodesIn: (value) => [roundOwnerText(parts.nodeOf(value))],
   };
 }

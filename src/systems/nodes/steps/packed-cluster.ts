@@ -9,7 +9,7 @@ import {
   slotLocationsOf,
   writePackedField,
 } from "./fields.ts";
-import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT } from "./preparation.ts";
 
 export class PackedCluster {
   readonly #budgets: Instance["budgets"];
@@ -39,7 +39,7 @@ export class PackedCluster {
   /** Whether a fault can happen in the loaded state. */
   isLeft(fault: string): boolean {
     const spent = this.#spent.get(fault);
-    if (spent === undefined || this.#cluster.phase !== PHASE_AFTER_SCRIPT) return false;
+    if (spent === undefined || this.#cluster.phase !== PHASE_AFTER_STARTUP_SCRIPT) return false;
     return readPackedField(this.#loaded, spent) < this.#budgets[fault]!;
   }
 
@@ -49,7 +49,7 @@ export class PackedCluster {
     const spent = this.#spent.get(action);
     for (let slot = 0; slot < state.length; slot++) writePackedField(words, this.#slots[slot]!, state[slot]!);
     if (spent !== undefined) writePackedField(words, spent, readPackedField(words, spent) + 1);
-    if (this.#prepared !== undefined && phase === PHASE_AFTER_SCRIPT)
+    if (this.#prepared !== undefined && phase === PHASE_AFTER_STARTUP_SCRIPT)
       writePackedField(words, this.#prepared, 1);
   }
 }

@@ -4,13 +4,13 @@
  */
 
 import type { Instance } from "../../../modelling/model/instance.ts";
-import type { PackedSteps } from "../../../modelling/model/packed-steps.ts";
+import type { PackedSuccessorGenerator } from "../../../modelling/model/packed-steps.ts";
 import { ADO, type Cluster, NETWORK_FAULTS } from "./cluster.ts";
 import { actionInputKinds, RESTART } from "./cluster-rules.ts";
 import { type BitLocation, fieldBitLocation, slotLocationsOf } from "./fields.ts";
 import { EMPTY_ANSWER_LIST_ID } from "./node-moves.ts";
 import { EMPTY_OBSERVATION_ID } from "./observer-table.ts";
-import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT } from "./preparation.ts";
 import { type NodeStepListCache, nodeFaultsOf } from "./site-steps.ts";
 
 type SourceField = BitLocation<number | string>;
@@ -19,7 +19,7 @@ export function compilePackedClusterSteps(
   instance: Instance,
   cluster: Cluster,
   lists: NodeStepListCache,
-): PackedSteps {
+): PackedSuccessorGenerator {
   const source = new StepsSource(instance, cluster).all();
   const { state, locals } = cluster;
   return {
@@ -110,7 +110,7 @@ class StepsSource {
   #sourceOfIsLeft(fault: string): string {
     const budget = this.#instance.budgets[fault];
     if (!budget) return "false";
-    return `cluster.phase === ${PHASE_AFTER_SCRIPT} && ${read("before", this.#field("spent", fault))} < ${budget}`;
+    return `cluster.phase === ${PHASE_AFTER_STARTUP_SCRIPT} && ${read("before", this.#field("spent", fault))} < ${budget}`;
   }
 
   get #hasScript(): boolean {
@@ -119,7 +119,7 @@ class StepsSource {
 
   #sourceOfMarkPrepared(): string {
     return this.#hasScript
-      ? `if (cluster.phase === ${PHASE_AFTER_SCRIPT}) ${write(this.#field("prepared"), "1")}`
+      ? `if (cluster.phase === ${PHASE_AFTER_STARTUP_SCRIPT}) ${write(this.#field("prepared"), "1")}`
       : "";
   }
 

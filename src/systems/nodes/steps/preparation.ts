@@ -5,24 +5,24 @@
 
 import { verdictRemarkText } from "../../../base/explanations/remarks.ts";
 import { BoundsError } from "../../../modelling/model/model.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 
 /** Timers or `request`, each with the node that gets it. */
 export type StartupScript = readonly (readonly [input: string, node: number])[];
 
 /** Where a state is in the preparation. From 0 on, it is quiet and waits for that line of the script. */
-export const PHASE_AFTER_SCRIPT = -2;
-export const PHASE_AWAITING_QUIET = -1;
+export const PHASE_AFTER_STARTUP_SCRIPT = -2;
+export const PHASE_AWAITING_QUIESCENCE = -1;
 
 /** @param used how many inputs with a budget a run has had, which are all the script's while it is not free */
 export function startupScriptPhase(script: StartupScript, used: number, isQuiet: boolean): number {
-  if (!isQuiet) return PHASE_AWAITING_QUIET;
-  return used < script.length ? used : PHASE_AFTER_SCRIPT;
+  if (!isQuiet) return PHASE_AWAITING_QUIESCENCE;
+  return used < script.length ? used : PHASE_AFTER_STARTUP_SCRIPT;
 }
 
 export const startupScriptRemark = (script: StartupScript): string =>
   verdictRemarkText("prepared", {
-    script: script.map(([input, node]) => `${input} at ${showOwner(node)}`).join(", then "),
+    script: script.map(([input, node]) => `${input} at ${roundOwnerText(node)}`).join(", then "),
   });
 
 export const SCRIPT_NEVER_ENDS_MESSAGE =

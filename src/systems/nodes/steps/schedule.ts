@@ -2,7 +2,7 @@
 
 import type { Scalar } from "../../../modelling/schema/drafts/type.ts";
 import { DictionaryFull, InternedType } from "../../../modelling/schema/types/interned.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import { type AddressedInput, MAX_INTERNED_VALUES } from "../calls/values.ts";
 
 export interface DeliverySchedule<Input = AddressedInput> {
@@ -28,7 +28,7 @@ function mapInputs<From, To>(
 }
 
 const print = ({ isolated, deviations }: DeliverySchedule): string =>
-  `deviations ${deviations}; cut off ${isolated === null ? "none" : showOwner(isolated)}`;
+  `deviations ${deviations}; cut off ${isolated === null ? "none" : roundOwnerText(isolated)}`;
 
 /** Its dictionary holds the numbers of the inputs in their place. */
 export class DeliveryScheduleType extends InternedType<DeliverySchedule> {

@@ -6,7 +6,7 @@
 import { growWords } from "../../../search/explore/steps/words.ts";
 import type { PointFault } from "../hosts/host.ts";
 import { type Cluster, type ConsumedInput, LOCALS } from "./cluster.ts";
-import { actionInputKinds, type ClusterRules, RESTART } from "./cluster-rules.ts";
+import { actionInputKinds, type ClusterEnvironment, RESTART } from "./cluster-rules.ts";
 import { MemoTable } from "./memo-table.ts";
 import type { NodeMove } from "./node-moves.ts";
 
@@ -72,7 +72,7 @@ function listOf(cluster: Cluster, at: number, faults: readonly NodeFault[]): num
 /** A fault in which a node moves. */
 export type NodeFault = "crash" | PointFault;
 
-export const nodeFaultsOf = ({ pointFaults }: ClusterRules): NodeFault[] => ["crash", ...pointFaults];
+export const nodeFaultsOf = ({ pointFaults }: ClusterEnvironment): NodeFault[] => ["crash", ...pointFaults];
 
 interface SiteStep extends ConsumedInput {
   readonly fault?: NodeFault;

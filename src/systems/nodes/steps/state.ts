@@ -4,13 +4,13 @@ import { array, flag, node } from "../../../modelling/schema/schema.ts";
 import type { Cells } from "../../../modelling/schema/types/array.ts";
 import { budgetCountersType } from "../../../modelling/schema/types/counters.ts";
 import { RangeType } from "../../../modelling/schema/types/values.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import type { Observed } from "../../../specifications/refine/observed.ts";
-import type { NodeSetup } from "../calls/node-calls.ts";
+import type { NodeHostingSetup } from "../calls/node-calls.ts";
 import type { AddressedInput, LocalState } from "../calls/values.ts";
 import { ADO, type Cluster, LOCALS, REQUESTS } from "./cluster.ts";
-import type { ClusterRules } from "./cluster-rules.ts";
-import { PHASE_AFTER_SCRIPT } from "./preparation.ts";
+import type { ClusterEnvironment } from "./cluster-rules.ts";
+import { PHASE_AFTER_STARTUP_SCRIPT } from "./preparation.ts";
 import type { ClientRequests } from "./requests.ts";
 import type { DeliverySchedule } from "./schedule.ts";
 
@@ -31,11 +31,14 @@ export interface ClusterDraft {
 /** The index of the inboxes. It prints as a node but is no node type, because a node does not act when it is sent a message. */
 class Receivers extends RangeType {
   override print(node: number): string {
-    return showOwner(node);
+    return roundOwnerText(node);
   }
 }
 
-export function clusterFieldsOf({ count, locals }: NodeSetup, { types, allBudgets, script }: ClusterRules) {
+export function clusterStateFieldTypes(
+  { count, locals }: NodeHostingSetup,
+  { types, allBudgets, script }: ClusterEnvironment,
+) {
   return {
     nodes: array(node(count), locals),
     network: array(new Receivers(0, count - 1), types.inbox),
@@ -66,7 +69,7 @@ export function storeClusterInDraft(
   { state, rules, calls, nodes, inboxes, used, schedule, phase }: Cluster,
   draft: ClusterDraft,
 ): void {
-  if (rules.script.length > 0 && phase === PHASE_AFTER_SCRIPT) draft.prepared = true;
+  if (rules.script.length > 0 && phase === PHASE_AFTER_STARTUP_SCRIPT) draft.prepared = true;
   draft.ado = rules.types.ado.decode(state[ADO]!);
   draft.requests = rules.types.requests.decode(state[REQUESTS]!);
   for (let at = 0; at < nodes; at++) {

@@ -2,7 +2,7 @@
 
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
 import { diskAfter, disksAfterCrash, type NodeDisk } from "../calls/disk.ts";
-import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeHostingSetup } from "../calls/node-calls.ts";
 import { pendingInputsAfter } from "../calls/open-inputs.ts";
 import { printJson } from "../calls/print-json.ts";
 import { type LocalState, printAddressedInput } from "../calls/values.ts";
@@ -10,13 +10,13 @@ import type { Stored } from "../hosts/host.ts";
 import type { NodeMove } from "./node-moves.ts";
 
 /** Lines such as `written: vote = 2`, in the order of the effects.  @param before the node that moves */
-export function writeAndLossNotes(
-  { inputs }: NodeSetup,
+export function diskWriteAndLossNotes(
+  { inputs }: NodeHostingSetup,
   before: LocalState,
   { parts, lostWrites }: NodeMove,
 ): string[] {
   const notes: string[] = [];
-  const lost = (effect: RememberedCall["effects"][number], stored: Stored): string => {
+  const lost = (effect: CachedNodeCall["effects"][number], stored: Stored): string => {
     if (typeof effect === "number") return `lost message: ${printAddressedInput(inputs.decode(effect))}`;
     if (effect.kind === "store") return `lost write: ${printWrite(stored, effect.values)}`;
     if (effect.kind === "sync") return "lost sync";
@@ -50,7 +50,7 @@ export function writeAndLossNotes(
   return notes;
 }
 
-function notesOnWrite(effect: RememberedCall["effects"][number], stored: Stored): string[] {
+function notesOnWrite(effect: CachedNodeCall["effects"][number], stored: Stored): string[] {
   if (typeof effect === "number") return [];
   if (effect.kind !== "store") return effect.kind === "sync" ? ["synced"] : [];
   return [`written${effect.unsynced ? " without a sync" : ""}: ${printWrite(stored, effect.values)}`];

@@ -3,15 +3,15 @@
 import type { StepLabel } from "../../../modelling/model/plain.ts";
 import type { StepSummary } from "../../../modelling/model/step-summary.ts";
 import { hasSameJsonText } from "../../../modelling/schema/plain/same.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
 import { NO_TERM } from "../../../specifications/refine/ballot-report.ts";
-import { membersOf, showMembers } from "../../../specifications/refine/members.ts";
+import { observedMembershipOf, showMembership } from "../../../specifications/refine/members.ts";
 import { type Entry, logLength } from "../../../specifications/refine/observation.ts";
 import { methodOfEntry, showEntry } from "../../../specifications/refine/observed.ts";
-import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeHostingSetup } from "../calls/node-calls.ts";
 import { printJson } from "../calls/print-json.ts";
-import { type AddressedInput, inputFaultOf, type LocalState } from "../calls/values.ts";
-import { type Json, RESUME_QUEUE } from "../hosts/host.ts";
+import { type AddressedInput, faultInjectedIntoInput, type LocalState } from "../calls/values.ts";
+import { type Json, RESUME_JOB_QUEUE_NAME } from "../hosts/host.ts";
 import type { NodeMove } from "./node-moves.ts";
 
 /** A node before and after its move. */
@@ -22,18 +22,18 @@ export interface NodeMoveWithStates {
   readonly after: LocalState;
 }
 
-export function summaryOfMove(
-  nodes: NodeSetup,
+export function summarizeNodeStep(
+  nodes: NodeHostingSetup,
   { at, move, before, after }: NodeMoveWithStates,
   canCrash: boolean,
 ): StepSummary {
   const [first] = move.parts;
   const given = first && nodes.inputs.decode(first.call.input);
   const isResumption = (one: { readonly kind: string }): boolean =>
-    nodes.pointFaults.includes("pause") && "queue" in one && one.queue === RESUME_QUEUE;
+    nodes.pointFaults.includes("pause") && "queue" in one && one.queue === RESUME_JOB_QUEUE_NAME;
   const input =
     given?.kind === "job" && isResumption(given) ? `resume at ${given.job}` : given && inputWords(given);
-  const fault = given && inputFaultOf(given);
+  const fault = given && faultInjectedIntoInput(given);
   const hasCrashed = move.parts.includes(undefined);
   const done = move.parts
     .flatMap((part) => part?.call.effects.slice(0, part.effects) ?? [])
@@ -52,7 +52,7 @@ export function summaryOfMove(
     ...verbWithNames("loses its jobs for", new Set(jobs)),
   ];
   return {
-    actor: showOwner(at),
+    actor: roundOwnerText(at),
     cause: hasCrashed ? `crash${input ? ` during ${input}` : ""}` : input!,
     effects:
       effects.length > 0 ? effects : [hasCrashed ? "restarts from what it has stored" : "no visible effect"],
@@ -69,17 +69,17 @@ const NETWORK_EFFECTS: { readonly [fault: string]: string } = {
 };
 
 /** A step in which no node moves: a fault of the network, or a deviation from the schedule. */
-export function summaryOfNetwork({ action, choice }: StepLabel): StepSummary {
+export function summarizeNetworkStep({ action, choice }: StepLabel): StepSummary {
   const effect = NETWORK_EFFECTS[action];
   if (effect === undefined) return { effects: [] };
   const message = choice.message as AddressedInput;
-  return { actor: showOwner(message.to!), cause: inputWords(message), effects: [effect] };
+  return { actor: roundOwnerText(message.to!), cause: inputWords(message), effects: [effect] };
 }
 
 function inputWords(input: AddressedInput): string {
   switch (input.kind) {
     case "message":
-      return `${input.text ?? messageWords(input.message)} from ${showOwner(input.from)}`;
+      return `${input.text ?? messageWords(input.message)} from ${roundOwnerText(input.from)}`;
     case "request":
       return `${callWords(input.request)} from c${input.id}`;
     case "timer":
@@ -90,7 +90,7 @@ function inputWords(input: AddressedInput): string {
       return `${input.queue} job${name === undefined ? "" : `: ${name}`}`;
     }
     case "sendFailed":
-      return `failed send to ${showOwner(input.peer)}: ${input.text ?? messageWords(input.message)}`;
+      return `failed send to ${roundOwnerText(input.peer)}: ${input.text ?? messageWords(input.message)}`;
     case "start":
       return "restart";
   }
@@ -121,7 +121,7 @@ function changeWords(before: LocalState, after: LocalState): string[] {
   if (after._host.identity === undefined) return ["is down"];
   const { _host, term, leads, log: _log, compacted = 0, committed = 0, ...others } = after;
   const { compacted: wasCompacted = 0, committed: wasCommitted = 0 } = before;
-  const members = membersOf(others);
+  const members = observedMembershipOf(others);
   const isNewTerm = term !== before.term;
   const changed = Object.entries(others as { readonly [name: string]: Json }).filter(
     ([name, value]) => !hasSameJsonText(value, Reflect.get(before, name)),
@@ -135,7 +135,8 @@ function changeWords(before: LocalState, after: LocalState): string[] {
     ...(committed > wasCommitted ? [`commits index ${committed}`] : []),
     ...(committed < wasCommitted ? [`commit index falls from ${wasCommitted} to ${committed}`] : []),
     ...changed.map(
-      ([name, value]) => `${name} ${members && name === "members" ? showMembers(members) : printJson(value)}`,
+      ([name, value]) =>
+        `${name} ${members && name === "members" ? showMembership(members) : printJson(value)}`,
     ),
   ];
 }
@@ -172,8 +173,8 @@ function logWords(before: LocalState, after: LocalState): string[] {
 
 /** What leaves the node. Writes matter only where it can crash. */
 function outputWords(
-  { inputs }: NodeSetup,
-  effects: RememberedCall["effects"],
+  { inputs }: NodeHostingSetup,
+  effects: CachedNodeCall["effects"],
   hasWrites: boolean,
 ): string[] {
   const keys = new Set<string>();

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import type { NodeSetup } from "../calls/node-calls.ts";
+import type { NodeHostingSetup } from "../calls/node-calls.ts";
 import type { LocalState } from "../calls/values.ts";
 import type { NodeMove } from "../steps/node-moves.ts";
-import { summaryOfMove } from "../steps/step-summary.ts";
+import { summarizeNodeStep } from "../steps/step-summary.ts";
 
 const crash = { parts: [undefined] } as unknown as NodeMove;
 const node = (observed: object): LocalState => ({
@@ -38,5 +38,9 @@ test.each([
   ],
 ])("the summary of a step tells that a log %s", (_, before, after, effects) => {
   const moved = { at: 0, move: crash, before: node(before), after: node(after) };
-  expect(summaryOfMove({} as NodeSetup, moved, true)).toEqual({ actor: "n1", cause: "crash", effects });
+  expect(summarizeNodeStep({} as NodeHostingSetup, moved, true)).toEqual({
+    actor: "n1",
+    cause: "crash",
+    effects,
+  });
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
-import { searchPlainly } from "../../../search/explore/plain-search.ts";
+import { runReferenceSearch } from "../../../search/explore/plain-search.ts";
 import { statesIn } from "../../../search/explore/test/fixtures/searched-states.ts";
 import { testForAll } from "../../../test/fixtures/for-all.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
@@ -12,7 +12,7 @@ import { smallRaft } from "./fixtures/small-raft.ts";
 
 function expectSameSteps(model: Model, prepared = 0, inputs = 0, deviations = 0): void {
   const instance = instantiate(model, { prepared, inputs, deviations });
-  const [packed, plain] = [searchWhole(instance), searchPlainly(instance)];
+  const [packed, plain] = [searchWhole(instance), runReferenceSearch(instance)];
   expect(new Set(statesIn(instance, packed.memory))).toEqual(
     new Set(plain.states.map(({ state }) => JSON.stringify(state))),
   );

@@ -1,14 +1,14 @@
 /** Finds behaviour in the calls of a search that the properties cannot judge. The verdict lists each such blind spot as an assumption. */
 
 import { assumptionText, assumptionTextsAbout } from "../../../base/explanations/assumptions.ts";
-import { isSameData } from "../../../modelling/schema/plain/same.ts";
-import { membersOf } from "../../../specifications/refine/members.ts";
+import { isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
+import { observedMembershipOf } from "../../../specifications/refine/members.ts";
 import { committedCount, logLength } from "../../../specifications/refine/observation.ts";
 import { NO_OP } from "../../../specifications/refine/observed.ts";
 import { isDiskEffect } from "../calls/disk.ts";
-import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeCallCache } from "../calls/node-calls.ts";
 import type { LocalState } from "../calls/values.ts";
-import type { ClusterRules } from "../steps/cluster-rules.ts";
+import type { ClusterEnvironment } from "../steps/cluster-rules.ts";
 import { unansweredMethods } from "./unanswered-methods.ts";
 
 /** What looks at the values of a search, besides the observer. */
@@ -19,10 +19,10 @@ interface Readers {
 }
 
 /** The assumptions for the blind spots of a search, each as a clause. */
-export function blindSpots(
+export function searchBlindSpotAssumptions(
   calls: NodeCallCache,
   reached: readonly LocalState[],
-  rules: ClusterRules,
+  rules: ClusterEnvironment,
   readers: Readers,
 ): string[] {
   const { canCrash, hasFailingSends } = rules;
@@ -30,7 +30,7 @@ export function blindSpots(
   const all = [...calls.all()];
   const allEffects = [...new Set(all.flatMap(({ effects }) => effects))];
   const hasStore = allEffects.some((effect) => typeof effect !== "number" && effect.kind === "store");
-  const stepOf = ({ local, next, effects }: RememberedCall): DecodedCall => ({
+  const stepOf = ({ local, next, effects }: CachedNodeCall): DecodedCall => ({
     before: locals.decode(local),
     after: locals.decode(next),
     effects,
@@ -95,20 +95,21 @@ function commitsOnlyNoOps(reached: readonly LocalState[]): boolean {
 }
 
 /** A call, with its numbers decoded. */
-interface DecodedCall extends Pick<RememberedCall, "effects"> {
+interface DecodedCall extends Pick<CachedNodeCall, "effects"> {
   readonly before: LocalState;
   readonly after: LocalState;
 }
 
 function haveDifferentMembers(reached: readonly LocalState[]): boolean {
-  const all = reached.flatMap((local) => membersOf(local) ?? []);
-  return all.some((members) => !isSameData(members, all[0]));
+  const all = reached.flatMap((local) => observedMembershipOf(local) ?? []);
+  return all.some((members) => !isSameJsonValue(members, all[0]));
 }
 
 /** Whether a call changes the members. A node that starts as a leader with uncommitted entries may have a change among them. */
 const changesMembers = ({ before, after }: DecodedCall): boolean =>
-  (membersOf(before) !== undefined || (after.leads === true && logLength(after) > committedCount(after))) &&
-  !isSameData(membersOf(before), membersOf(after));
+  (observedMembershipOf(before) !== undefined ||
+    (after.leads === true && logLength(after) > committedCount(after))) &&
+  !isSameJsonValue(observedMembershipOf(before), observedMembershipOf(after));
 
 /** Whether a leader steps down. The observer cannot tell that from a leader that is deposed and gets other members from its successor. */
 const stepsDown = ({ before, after }: DecodedCall): boolean => before.leads === true && !after.leads;
@@ -119,7 +120,7 @@ const stepsDown = ({ before, after }: DecodedCall): boolean => before.leads === 
  */
 const isUncheckedChange = ({ before, after }: DecodedCall): boolean =>
   after.leads === true &&
-  (!membersOf(before) ||
+  (!observedMembershipOf(before) ||
     logLength(after) !== logLength(before) + 1 ||
     committedCount(after) > committedCount(before));
 
@@ -142,7 +143,10 @@ function changesWhenOvertaken(changes: readonly DecodedCall[], reached: readonly
  * Whether a call reveals a commit or a new leader at a point after which a crash can still interrupt it. The observer does not see the
  * commit of an interrupted call, nor a leader that has only answered.
  */
-function tellsEarly({ before, after, effects }: DecodedCall, { isEveryMessageDue }: ClusterRules): boolean {
+function tellsEarly(
+  { before, after, effects }: DecodedCall,
+  { isEveryMessageDue }: ClusterEnvironment,
+): boolean {
   const commits = progressOf(after) > progressOf(before);
   const takesLead = after.leads && (!before.leads || before.term !== after.term);
   if (!commits && !takesLead) return false;
@@ -161,7 +165,7 @@ function tellsEarly({ before, after, effects }: DecodedCall, { isEveryMessageDue
 function standInsOf(
   calls: NodeCallCache,
   reached: readonly LocalState[],
-  effects: RememberedCall["effects"],
+  effects: CachedNodeCall["effects"],
   readers: Readers,
 ): string[] {
   const { hasOwnProperties, isNetworkRead, hasObject } = readers;

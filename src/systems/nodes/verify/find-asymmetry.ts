@@ -9,13 +9,13 @@
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { multisetDifference } from "../../../base/without.ts";
 import { makeFixedSeedRandom } from "../../../search/explore/steps/sample.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { internValue, type NodeCallCache, type RememberedCall } from "../calls/node-calls.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
+import { type CachedNodeCall, internValue, type NodeCallCache } from "../calls/node-calls.ts";
 import { firstPendingInput, isPendingInput } from "../calls/open-inputs.ts";
 import { type LocalState, printAddressedInput } from "../calls/values.ts";
 import { stateAfterCrash } from "../steps/node-moves.ts";
-import { RotatedCallComparer, type RotationOptions } from "./rotation-comparer.ts";
-import { MAX_CALLS_FOR_FULL_TESTS } from "./verify-calls.ts";
+import { NodeRotationCallComparer, type NodeRotationOptions } from "./rotation-comparer.ts";
+import { MAX_CALLS_FOR_THOROUGH_AUDIT } from "./verify-calls.ts";
 
 /** These limit the cost of the test: the calls that it adds to the search's, and the pairs that it compares. Early calls come first. */
 const MAX_NEW_CALLS = { few: 10_000, many: 1500 };
@@ -23,7 +23,7 @@ const MAX_PAIRS = 200_000;
 /** The limit on the images of one local state. An image that counts an input which its original ignores would have endless copies. */
 const MAX_IMAGES = 64;
 
-export interface SymmetryRules extends Pick<RotationOptions, "canCrash" | "ordersSends" | "requests"> {
+export interface SymmetryRules extends Pick<NodeRotationOptions, "canCrash" | "ordersSends" | "requests"> {
   /** The names of the model's own properties that a step satisfies, if it has such properties. They can read any field. */
   readonly satisfiedBy:
     | ((before: readonly LocalState[], after: readonly LocalState[]) => readonly string[])
@@ -36,13 +36,13 @@ export interface SymmetryRules extends Pick<RotationOptions, "canCrash" | "order
  */
 export function* findAsymmetry(
   calls: NodeCallCache,
-  all: readonly RememberedCall[],
+  all: readonly CachedNodeCall[],
   rules: SymmetryRules,
 ): Generator<void, string | undefined> {
-  const departures = new Map<number, RememberedCall[]>();
+  const departures = new Map<number, CachedNodeCall[]>();
   for (const call of all) getOrCreate(departures, call.local, () => []).push(call);
   const { count } = calls.nodes;
-  const most = all.length <= MAX_CALLS_FOR_FULL_TESTS ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
+  const most = all.length <= MAX_CALLS_FOR_THOROUGH_AUDIT ? MAX_NEW_CALLS.few : MAX_NEW_CALLS.many;
   for (let by = 1; by < count; by++) {
     const rotation = new Rotation(calls, departures, by, rules);
     const found = (yield* rotation.compareCalls(most / (count - 1))) ?? rotation.compareProperties();
@@ -56,20 +56,20 @@ const PROPERTY_TESTS = 2000;
 
 class Rotation {
   readonly #calls: NodeCallCache;
-  readonly #departures: ReadonlyMap<number, readonly RememberedCall[]>;
+  readonly #departures: ReadonlyMap<number, readonly CachedNodeCall[]>;
   readonly #rules: SymmetryRules;
-  readonly #likeness: RotatedCallComparer;
+  readonly #likeness: NodeRotationCallComparer;
   /** The images of each local state. A dump may tell apart what behaves alike, so there can be several. */
   readonly #locals = new Map<number, Set<number>>();
   readonly #messages = new Map<number, number>();
   /** Calls of the search, each with an image of its local state. */
-  readonly #queue: (readonly [RememberedCall, number])[] = [];
+  readonly #queue: (readonly [CachedNodeCall, number])[] = [];
   /** The items of the queue whose message has no image yet, by that message. */
-  readonly #waiting = new Map<number, (readonly [RememberedCall, number])[]>();
+  readonly #waiting = new Map<number, (readonly [CachedNodeCall, number])[]>();
 
   constructor(
     calls: NodeCallCache,
-    departures: ReadonlyMap<number, readonly RememberedCall[]>,
+    departures: ReadonlyMap<number, readonly CachedNodeCall[]>,
     by: number,
     rules: SymmetryRules,
   ) {
@@ -77,7 +77,7 @@ class Rotation {
     this.#departures = departures;
     this.#rules = rules;
     const readsAll = rules.satisfiedBy !== undefined;
-    this.#likeness = new RotatedCallComparer(calls.nodes, { ...rules, by, readsAll });
+    this.#likeness = new NodeRotationCallComparer(calls.nodes, { ...rules, by, readsAll });
     for (let node = 0; node < calls.nodes.count; node++)
       this.#pair(calls.down(node, {}), calls.down(this.#likeness.imageOf(node), {}));
   }
@@ -144,7 +144,7 @@ class Rotation {
       : internValue(inputs, { ...given, to: this.#likeness.imageOf(given.to) });
   }
 
-  #learn(call: RememberedCall, image: RememberedCall): void {
+  #learn(call: CachedNodeCall, image: CachedNodeCall): void {
     this.#pair(call.next, image.next);
     for (const [message, counterpart] of this.#likeness.pairedSends(call, image)) {
       if (this.#messages.has(message)) continue;
@@ -170,10 +170,10 @@ class Rotation {
   }
 
   /** Prints a call with its history, as in `n1 gets [election]`. */
-  #print({ local, input }: RememberedCall): string {
+  #print({ local, input }: CachedNodeCall): string {
     const { locals, inputs } = this.#calls.nodes;
     const given = [...this.#calls.historyOf(local), input].slice(1);
     const list = given.map((one) => printAddressedInput(inputs.decode(one))).join(", ");
-    return `${showOwner(locals.decode(local)._host.node)} ${list ? `gets [${list}]` : "starts"}`;
+    return `${roundOwnerText(locals.decode(local)._host.node)} ${list ? `gets [${list}]` : "starts"}`;
   }
 }

@@ -7,7 +7,7 @@ import type { ClusterDraft } from "../steps/state.ts";
 export type ClusterProperties = { readonly [name: string]: Property<ClusterDraft> };
 
 /** The tests of these properties that a step between some local states passes. It is made up, so a test may well throw. */
-export function passedPropertyTests(
+export function propertiesPassedBySyntheticStep(
   properties: ClusterProperties,
   before: readonly LocalState[],
   after: readonly LocalState[],

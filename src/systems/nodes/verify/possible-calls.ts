@@ -1,6 +1,6 @@
 /** Which calls of a search remain if clients make fewer requests. */
 
-import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeCallCache } from "../calls/node-calls.ts";
 import { isPendingInput } from "../calls/open-inputs.ts";
 import type { Input } from "../hosts/host.ts";
 
@@ -10,11 +10,11 @@ type RequestInput = Extract<Input, { kind: "request" }>;
 export function callsReachableWithoutCrash(
   calls: NodeCallCache,
   isAllowed: (request: RequestInput) => boolean,
-): RememberedCall[] {
+): CachedNodeCall[] {
   const locals = new Set<number>();
   const sent = new Set<number>();
-  const found = new Set<RememberedCall>();
-  const isPossible = ({ local, input }: RememberedCall): boolean => {
+  const found = new Set<CachedNodeCall>();
+  const isPossible = ({ local, input }: CachedNodeCall): boolean => {
     const given = calls.nodes.inputs.decode(input);
     if (given.kind === "start") return Object.keys(given.stored).length === 0;
     if (!locals.has(local)) return false;

@@ -1,16 +1,16 @@
 /** Compares a call with its image under a rotation of the nodes. Messages and stored values are opaque, and only counted. */
 
-import { hasSameJsonText, isSameData } from "../../../modelling/schema/plain/same.ts";
-import { showOwner } from "../../../specifications/ado/ado-r.ts";
-import { membersOf } from "../../../specifications/refine/members.ts";
+import { hasSameJsonText, isSameJsonValue } from "../../../modelling/schema/plain/same.ts";
+import { roundOwnerText } from "../../../specifications/ado/ado-r.ts";
+import { observedMembershipOf } from "../../../specifications/refine/members.ts";
 import { isSyncingEffect } from "../calls/disk.ts";
-import type { NodeSetup, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeHostingSetup } from "../calls/node-calls.ts";
 import { printJson } from "../calls/print-json.ts";
-import { isDistinctive } from "../calls/unread-fields.ts";
+import { isNonEmptyStringOrObject } from "../calls/unread-fields.ts";
 import { type LocalState, observationOf } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 
-export interface RotationOptions {
+export interface NodeRotationOptions {
   /** How many places each node moves on. */
   readonly by: number;
   /** Whether the harness's own fields of an observation count. */
@@ -24,11 +24,11 @@ export interface RotationOptions {
 
 type Fields = { readonly [name: string]: Json | undefined };
 
-export class RotatedCallComparer {
-  readonly #nodes: NodeSetup;
-  readonly #options: RotationOptions;
+export class NodeRotationCallComparer {
+  readonly #nodes: NodeHostingSetup;
+  readonly #options: NodeRotationOptions;
 
-  constructor(nodes: NodeSetup, options: RotationOptions) {
+  constructor(nodes: NodeHostingSetup, options: NodeRotationOptions) {
     this.#nodes = nodes;
     this.#options = options;
   }
@@ -38,7 +38,7 @@ export class RotatedCallComparer {
   }
 
   /** `their term is 3 and 4`; `undefined` if the calls look alike. */
-  differenceOf(call: RememberedCall, image: RememberedCall): string | undefined {
+  differenceOf(call: CachedNodeCall, image: CachedNodeCall): string | undefined {
     const { locals, count } = this.#nodes;
     const [one, other] = [locals.decode(call.next), locals.decode(image.next)];
     if ((one._host.failure === undefined) !== (other._host.failure === undefined))
@@ -53,7 +53,7 @@ export class RotatedCallComparer {
       return `their ${name} is ${printJson(seen[name] ?? null)} and ${printJson(seenInImage[name] ?? null)}`;
     for (let to = 0; to < count; to++)
       if (this.#effectsSeenBy(call, to) !== this.#effectsSeenBy(image, this.imageOf(to)))
-        return `they differ in what they store, answer, or send to ${showOwner(to)} and ${showOwner(this.imageOf(to))}`;
+        return `they differ in what they store, answer, or send to ${roundOwnerText(to)} and ${roundOwnerText(this.imageOf(to))}`;
     const rotated = this.#receiversOf(call).map((to) => this.imageOf(to));
     if (this.#options.ordersSends && !hasSameJsonText(rotated, this.#receiversOf(image)))
       return "they send to their peers in different orders, and a crash can come in between";
@@ -61,8 +61,8 @@ export class RotatedCallComparer {
   }
 
   /** The messages of a call with those of its image, which looks alike. */
-  pairedSends(call: RememberedCall, image: RememberedCall): [number, number][] {
-    const sends = ({ effects }: RememberedCall, to: number): number[] =>
+  pairedSends(call: CachedNodeCall, image: CachedNodeCall): [number, number][] {
+    const sends = ({ effects }: CachedNodeCall, to: number): number[] =>
       effects.filter((one) => typeof one === "number").filter((one) => this.#receiverOf(one) === to);
     return Array.from({ length: this.#nodes.count }, (_, to) => {
       const counterparts = sends(image, this.imageOf(to));
@@ -70,7 +70,7 @@ export class RotatedCallComparer {
     }).flat();
   }
 
-  #receiversOf({ effects }: RememberedCall): number[] {
+  #receiversOf({ effects }: CachedNodeCall): number[] {
     return effects.flatMap((effect) => (typeof effect === "number" ? this.#receiverOf(effect) : []));
   }
 
@@ -80,7 +80,7 @@ export class RotatedCallComparer {
 
   /** The voters, outgoing voters and learners of a node, each moved on `by` places. */
   #membersOf(local: LocalState, by: number): number[][] {
-    const lists: (readonly number[])[] = Object.values(membersOf(local) ?? {});
+    const lists: (readonly number[])[] = Object.values(observedMembershipOf(local) ?? {});
     return lists.map((nodes) => nodes.map((node) => (node + by) % this.#nodes.count).sort((a, b) => a - b));
   }
 
@@ -95,7 +95,7 @@ export class RotatedCallComparer {
     };
   }
 
-  #effectsSeenBy({ effects }: RememberedCall, to: number): string {
+  #effectsSeenBy({ effects }: CachedNodeCall, to: number): string {
     const words = effects.flatMap((effect) => {
       if (typeof effect === "number") return this.#receiverOf(effect) === to ? "send" : [];
       if (effect.kind === "answer") return effect.id;
@@ -119,7 +119,11 @@ export class RotatedCallComparer {
   /** Whether a value may be another with the nodes renamed. They may count from 0 or 1, be part of a text, or index a list. */
   #isRenamed(one: Json | undefined, other: Json | undefined): boolean {
     if (hasSameJsonText(one, other)) return true;
-    if (this.#options.requests.some((request) => isDistinctive(request) && isSameData(request, one)))
+    if (
+      this.#options.requests.some(
+        (request) => isNonEmptyStringOrObject(request) && isSameJsonValue(request, one),
+      )
+    )
       return false;
     if (typeof one === "number")
       return [0, 1].some(
@@ -148,7 +152,7 @@ const SEQUENCES = ["list of values", "list of applied values"];
 
 const withoutDigits = (text: string): string => text.replaceAll(/\d/g, "");
 
-const resultsOf = ({ effects }: RememberedCall): Json[] =>
+const resultsOf = ({ effects }: CachedNodeCall): Json[] =>
   effects.flatMap((effect) =>
     typeof effect !== "number" && effect.kind === "answer" ? [effect.result] : [],
   );

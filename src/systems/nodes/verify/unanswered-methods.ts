@@ -1,6 +1,6 @@
 /** A request without an answer is always linearizable, so a harness that forgets to answer reads would pass any stale one. */
 
-import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeCallCache } from "../calls/node-calls.ts";
 import type { Json } from "../hosts/host.ts";
 import { callsReachableWithoutCrash } from "./possible-calls.ts";
 
@@ -20,5 +20,5 @@ export function unansweredMethods(calls: NodeCallCache, requests: readonly (read
 
 const methodOf = (request: Json): string => String(Object(request)[0]);
 
-const answers = ({ effects }: RememberedCall, client: number): boolean =>
+const answers = ({ effects }: CachedNodeCall, client: number): boolean =>
   effects.some((effect) => typeof effect !== "number" && effect.kind === "answer" && effect.id === client);

@@ -1,6 +1,6 @@
 /** Finds the fields that observations lack where that may be a mistake. The built-in properties pass whatever they do not see. */
 
-import { membersOf } from "../../../specifications/refine/members.ts";
+import { observedMembershipOf } from "../../../specifications/refine/members.ts";
 import { committedCount } from "../../../specifications/refine/observation.ts";
 import type { NodeCallCache } from "../calls/node-calls.ts";
 import { type LocalState, observationOf } from "../calls/values.ts";
@@ -37,8 +37,8 @@ export function unobservedFields(
     ({ log, committed, applied }) =>
       log?.length && (committed === undefined ? typeof applied !== "number" : isNeverCommitted),
   );
-  const lacksMembers = all.some(membersOf)
-    ? !all.every(membersOf)
+  const lacksMembers = all.some(observedMembershipOf)
+    ? !all.every(observedMembershipOf)
     : own.some((name) => LIKE_MEMBERS.test(name));
   const lacksApplied = all.some(({ committed, applied }) => committed !== undefined && applied === undefined);
   const listsNothing =

@@ -1,7 +1,7 @@
 /** Finds out whether the observations ever show what a client has asked. If not, all logs are equal for lack of content. */
 
-import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
-import { isEmpty } from "../calls/unread-fields.ts";
+import type { CachedNodeCall, NodeCallCache } from "../calls/node-calls.ts";
+import { isEmptyJsonValue } from "../calls/unread-fields.ts";
 import type { LocalState } from "../calls/values.ts";
 import type { Json } from "../hosts/host.ts";
 import { callsReachableWithoutCrash } from "./possible-calls.ts";
@@ -16,7 +16,9 @@ export function unobservedRequestsReason(
   const unasked = calls.localsAfter(callsReachableWithoutCrash(calls, () => false));
   const ofNodes = new Set(unasked.flatMap(valuesOf).map((one) => JSON.stringify(one)));
   const ofClients = new Set(
-    values.flatMap((one) => (isEmpty(one) ? [] : JSON.stringify(one))).filter((text) => !ofNodes.has(text)),
+    values
+      .flatMap((one) => (isEmptyJsonValue(one) ? [] : JSON.stringify(one)))
+      .filter((text) => !ofNodes.has(text)),
   );
   if (ofClients.size > 1 || (ofClients.size === 1 && !appendAlike(calls, [...calls.all()]))) return undefined;
   const unread = [...(calls.nodes.unread?.names ?? [])].sort().join(", ");
@@ -41,7 +43,7 @@ function valuesOf({ log = [], applied }: LocalState): Json[] {
 }
 
 /** Whether different requests each add an entry with a value. If there is only one value, it then does not show the request. */
-function appendAlike({ nodes: { inputs, locals } }: NodeCallCache, all: readonly RememberedCall[]): boolean {
+function appendAlike({ nodes: { inputs, locals } }: NodeCallCache, all: readonly CachedNodeCall[]): boolean {
   const count = (local: number): number =>
     locals.decode(local).log?.filter(({ value = null }) => value !== null).length ?? 0;
   const requests = all.flatMap(({ local, input, next }) => {

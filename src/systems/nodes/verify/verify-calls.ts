@@ -2,18 +2,18 @@
  * Tests, after a complete search, that a node's dump and its input determine what it does. It repeats remembered calls on real nodes,
  * after other histories that lead to the same local state.
  *
- * `RunningNodes.verify` runs this after the checks of the other shortcuts: `verify-drops.ts` for dropped messages, and
+ * `BlackBoxClusterRuntime.verify` runs this after the checks of the other shortcuts: `verify-drops.ts` for dropped messages, and
  * `find-asymmetry.ts` for `symmetric`. `blind-spots.ts` and its like look through the calls for what the properties could not see, so
  * that `account.ts` can report it.
  */
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { makeFixedSeedRandom } from "../../../search/explore/steps/sample.ts";
-import type { NodeCallCache, RememberedCall } from "../calls/node-calls.ts";
+import type { CachedNodeCall, NodeCallCache } from "../calls/node-calls.ts";
 import type { Json } from "../hosts/host.ts";
 
 /** A search with at most this many calls gets the thorough tests. With more, these would take longer than the search. */
-export const MAX_CALLS_FOR_FULL_TESTS = 5000;
+export const MAX_CALLS_FOR_THOROUGH_AUDIT = 5000;
 
 /** For each history that a call is tested after, how often it repeats each idle input. With many calls, only the first is used. */
 const IDLE_TIMES = [3, 1, 2];
@@ -35,7 +35,7 @@ const RUNS = {
 };
 
 /** A call, and a history after which it must have its outcome. */
-type Test = readonly [history: readonly number[], call: RememberedCall];
+type Test = readonly [history: readonly number[], call: CachedNodeCall];
 
 interface Repeats {
   /** How often the bounds let a run give one input. */
@@ -50,11 +50,11 @@ interface Repeats {
  */
 export function* verifyCallDeterminism(
   calls: NodeCallCache,
-  all: readonly RememberedCall[],
+  all: readonly CachedNodeCall[],
   { maxTimes, keepsMessages }: Repeats,
 ): Generator<void, void> {
   const graph = new CallGraph(calls, all);
-  const isFew = all.length <= MAX_CALLS_FOR_FULL_TESTS;
+  const isFew = all.length <= MAX_CALLS_FOR_THOROUGH_AUDIT;
   const { idling, walking, repeating } = isFew ? RUNS.few : RUNS.many;
   const times = Math.max(maxTimes, ...IDLE_TIMES);
   const { isDeterministic } = calls.nodes.host;
@@ -88,11 +88,11 @@ function* withoutRepeats(tests: Iterable<Test>): Generator<Test> {
  */
 class CallGraph {
   readonly #calls: NodeCallCache;
-  readonly #all: readonly RememberedCall[];
-  readonly #departures = new Map<number, RememberedCall[]>();
-  readonly #arrivals = new Map<number, RememberedCall[]>();
+  readonly #all: readonly CachedNodeCall[];
+  readonly #departures = new Map<number, CachedNodeCall[]>();
+  readonly #arrivals = new Map<number, CachedNodeCall[]>();
 
-  constructor(calls: NodeCallCache, all: readonly RememberedCall[]) {
+  constructor(calls: NodeCallCache, all: readonly CachedNodeCall[]) {
     this.#calls = calls;
     this.#all = all;
     for (const call of all) {
@@ -145,13 +145,13 @@ class CallGraph {
   *walking(times: number, runs: number): Generator<Test> {
     const below = makeFixedSeedRandom();
     const starts = this.#all.filter(({ input }) => this.#calls.nodes.inputs.decode(input).kind === "start");
-    let [history, choices]: [number[], readonly RememberedCall[]] = [[], starts];
+    let [history, choices]: [number[], readonly CachedNodeCall[]] = [[], starts];
     for (let left = runs; left > 0; left--) {
       if (choices.length === 0) [history, choices] = [[], starts];
       const call = choices[below(choices.length)]!;
       yield [history, call];
       history.push(call.input);
-      const isLeft = ({ input }: RememberedCall): boolean =>
+      const isLeft = ({ input }: CachedNodeCall): boolean =>
         history.filter((one) => one === input).length < times;
       choices = this.#departures.get(call.next)?.filter(isLeft) ?? [];
       if (history.length >= WALK_LENGTH) choices = choices.filter((one) => this.#leadsDeeper(one));
@@ -187,7 +187,7 @@ class CallGraph {
       yield [this.#calls.historyOf(call.local), call];
   }
 
-  #leadsDeeper({ local, next }: RememberedCall): boolean {
+  #leadsDeeper({ local, next }: CachedNodeCall): boolean {
     return this.#calls.historyOf(next).length > this.#calls.historyOf(local).length;
   }
 
@@ -197,8 +197,8 @@ class CallGraph {
   }
 
   /** Each call `times` times, but at most `most` in all. Every kind of call has an equal share, so rare branches are tested too. */
-  *#spread(some: readonly RememberedCall[], times: number, most: number): Generator<RememberedCall> {
-    const byKind = new Map<string, RememberedCall[]>();
+  *#spread(some: readonly CachedNodeCall[], times: number, most: number): Generator<CachedNodeCall> {
+    const byKind = new Map<string, CachedNodeCall[]>();
     for (const call of some) getOrCreate(byKind, this.#kindOf(call), () => []).push(call);
     let left = most;
     const kinds = [...byKind.values()].sort((a, b) => a.length - b.length);
@@ -210,7 +210,7 @@ class CallGraph {
   }
 
   /** A key that is equal for calls that probably take the same branch of the library's code. */
-  #kindOf(call: RememberedCall): string {
+  #kindOf(call: CachedNodeCall): string {
     const { inputs, locals } = this.#calls.nodes;
     const shapeOf = (input: number): string => {
       const given = inputs.decode(input);
@@ -222,16 +222,16 @@ class CallGraph {
   }
 }
 
-const isIdle = ({ local, next }: RememberedCall): boolean => next === local;
+const isIdle = ({ local, next }: CachedNodeCall): boolean => next === local;
 
 /**
  * The calls that can repeat for ever without a timer or a request. Each can follow and be followed by another of them, and its input is
  * at hand or sent by one of them.
  */
 function endlessAmong(
-  all: readonly RememberedCall[],
+  all: readonly CachedNodeCall[],
   isAtHand: (input: number) => boolean,
-): Set<RememberedCall> {
+): Set<CachedNodeCall> {
   for (let calls = all; ; ) {
     const sent = new Set(calls.flatMap(({ effects }) => effects));
     const [left, reached] = [

@@ -3,7 +3,7 @@
 import { addAncestors } from "../../../base/ancestors.ts";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { isNoOpCall, type NodeCallCache } from "../calls/node-calls.ts";
-import { inputFaultOf } from "../calls/values.ts";
+import { faultInjectedIntoInput } from "../calls/values.ts";
 
 /** The local states that a node can reach from one in a step, crashes included. */
 export type LocalStateSuccessors = (local: number) => readonly number[];
@@ -48,7 +48,7 @@ function droppersByMessage(calls: NodeCallCache): Map<number, number[]> {
   for (const call of calls.all()) {
     const { local, input } = call;
     const given = calls.nodes.inputs.decode(input);
-    const isMessage = given.to !== undefined && inputFaultOf(given) === undefined;
+    const isMessage = given.to !== undefined && faultInjectedIntoInput(given) === undefined;
     if (isMessage && isNoOpCall(call) && !calls.isKept(local, input))
       getOrCreate(droppers, input, () => []).push(local);
   }

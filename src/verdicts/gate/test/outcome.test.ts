@@ -5,10 +5,10 @@ import { gravestExitCode } from "../../judge/exit-codes.ts";
 import { blankProof } from "../../judge/proof.ts";
 import { failureFromMessage, type Run } from "../../judge/run.ts";
 import { bareRun } from "../../judge/test/fixtures/run.ts";
-import { certificateDifference, certify, isSameRun } from "../certificate.ts";
+import { certificateDifference, certificateOfRun, isSameRun } from "../certificate.ts";
 import { suiteDiagnosticsOf } from "../complaints.ts";
 import { applyQualityGates, type GateFailure } from "../gates.ts";
-import { unexpectedResults } from "../mutants.ts";
+import { unexpectedMutantRunMessages } from "../mutants.ts";
 import { outcomeExitCode } from "../outcome.ts";
 
 const holding: Run = {
@@ -40,10 +40,10 @@ const mutant = (run: Run) => ({
 });
 
 test("a mutant whose search was cut off does not fail the suite, unless it survived at other bounds", () => {
-  expect(unexpectedResults(mutant(cut))).toEqual([]);
-  expect(unexpectedResults(mutant(failed))).toEqual([]);
+  expect(unexpectedMutantRunMessages(mutant(cut))).toEqual([]);
+  expect(unexpectedMutantRunMessages(mutant(failed))).toEqual([]);
   const runs = [holding, cut].map((run) => ({ at: {}, run }));
-  expect(unexpectedResults({ ...mutant(holding), runs })).toEqual([
+  expect(unexpectedMutantRunMessages({ ...mutant(holding), runs })).toEqual([
     "m at its default bounds: survives, expected killed",
   ]);
 });
@@ -128,12 +128,12 @@ describe("gates", () => {
 
 describe("a certificate", () => {
   const provenance = { target: "lamp", digest: "sha256:1", tool: { name: "muchado", version: "1.0.0" } };
-  const kept = certify(holding, provenance);
+  const kept = certificateOfRun(holding, provenance);
 
   test("of a proof names the sizes that it leaves out, and is not valid if they differ", () => {
     const scope = { free: ["nodes"], fixed: {}, faults: [], properties: [], uncovered: [], conjuncts: [] };
     const without = (...leftOut: string[]) =>
-      certify({ ...holding, proof: { ...blankProof(scope), leftOut } }, provenance);
+      certificateOfRun({ ...holding, proof: { ...blankProof(scope), leftOut } }, provenance);
     const odd = without("lamp.ts:2:5: nodes % 2 === 0");
     expect(odd.proof).toMatchObject({ leftOut: ["lamp.ts:2:5: nodes % 2 === 0"] });
     expect(certificateDifference(odd, without("models/lamp.ts:9:3: nodes % 2 === 0"))).toBeUndefined();
@@ -145,7 +145,7 @@ describe("a certificate", () => {
   });
 
   test("is valid for the same model with the same figures, whatever the duration and the version", () => {
-    const later = certify(
+    const later = certificateOfRun(
       { ...holding, seconds: 9, workers: 8 },
       { ...provenance, tool: { name: "", version: "2" } },
     );

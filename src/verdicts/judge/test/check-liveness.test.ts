@@ -7,7 +7,7 @@ import { itfText } from "../../../reports/exports/export-itf.ts";
 import { mermaidText } from "../../../reports/exports/export-mermaid.ts";
 import { runStatusOf } from "../../../reports/runs/run-text.ts";
 import { explore } from "../../../search/explore/explore.ts";
-import { findIndependence } from "../../../search/explore/order.ts";
+import { observeStepIndependence } from "../../../search/explore/order.ts";
 import { findSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
 import { fairnessLines } from "../../trace/describe-loop.ts";
 import { documentTrace } from "../../trace/document-trace.ts";
@@ -175,7 +175,7 @@ describe("a liveness property", () => {
   test("refuses reductions that lose runs, in a sentence", () => {
     const instance = instantiate(proposer("weak"));
     const other = "choose other properties with --property";
-    expect(() => findIndependence(instance)).toThrow(
+    expect(() => observeStepIndependence(instance)).toThrow(
       `proposer: --reduce order is not possible with decides, a liveness property; ${other}`,
     );
     expect(() => findSymmetry(instance)).toThrow(

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { type ComposableRun, composedTheorems } from "../compose.ts";
+import { composedTheorems, type RunWithCompositionRole } from "../compose.ts";
 import { blankProof } from "../proof.ts";
 import { failureFromMessage, type PropertyResult, type Run } from "../run.ts";
 import { bareRun } from "./fixtures/run.ts";
@@ -11,7 +11,7 @@ const refined: PropertyResult = {
   why: null,
   trace: null,
 };
-const program = (changes: Partial<Run> = {}): ComposableRun => ({
+const program = (changes: Partial<Run> = {}): RunWithCompositionRole => ({
   composes: "program",
   refinements: [],
   run: {
@@ -23,7 +23,7 @@ const program = (changes: Partial<Run> = {}): ComposableRun => ({
     ...changes,
   },
 });
-const protocol = (changes: Partial<Run> = {}): ComposableRun => ({
+const protocol = (changes: Partial<Run> = {}): RunWithCompositionRole => ({
   composes: "protocol",
   refinements: ["refines-ado"],
   run: {
@@ -85,7 +85,7 @@ describe("a composed theorem", () => {
     ]);
   });
 
-  test.each<[string, ComposableRun[]]>([
+  test.each<[string, RunWithCompositionRole[]]>([
     ["one of them alone", [program()]],
     ["a model that is neither", [{ ...program(), composes: undefined }, protocol()]],
     ["a program that was violated", [program({ verdict: "violated" }), protocol()]],

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { parseWithImports } from "../../../systems/language/parser/join-imports.ts";
 import { printProgram } from "../../../systems/language/syntax/print.ts";
-import { mutatedText, showMutation } from "../mutation.ts";
-import { programMutations, restoreSpecifications } from "../program-mutations.ts";
+import { describeMutation, mutatedText } from "../mutation.ts";
+import { programMutations, withUnmutatedSpecifications } from "../program-mutations.ts";
 
 const CELL = "ADO Cell { shared x : int := 0;\n  method write(v) { this.x := v; } }";
 
@@ -42,7 +42,7 @@ test.each([
   ["return a && b;", ["return true && b;", "return a && true;"]],
 ])("the program line `%s` gets the expected mutations", (line, mistakes) => {
   const own = mutationsOf(programWith(line))
-    .map(showMutation)
+    .map(describeMutation)
     .filter(({ file }) => file === "app.ado");
   expect(own.map(({ after }) => after)).toEqual(mistakes);
   for (const shown of own) expect(shown).toMatchObject({ line: 3, before: line });
@@ -52,7 +52,7 @@ test("an imported object is mutated in its own file, with a note on whether a th
   const [called] = mutationsOf(programWith("c.write(v)!;"));
   const imported = mutationsOf(programWith("c.write(v)!;")).at(-1)!;
   expect([called!.theorems, imported.theorems]).toEqual([["t"], ["t"]]);
-  expect(showMutation(imported)).toMatchObject({ file: "cell.ado", line: 2, column: 21 });
+  expect(describeMutation(imported)).toMatchObject({ file: "cell.ado", line: 2, column: 21 });
   expect(mutatedText(imported)).toBe(CELL.replace("this.x := v;", "{}"));
   expect(mutationsOf(programWith(""))).toMatchObject([{ theorems: [] }]);
 });
@@ -64,7 +64,7 @@ test("an ADO that is only a specification is not mutated", () => {
 
 test("an ADO that is both an object and the specification is mutated only as the object", () => {
   const text = `${CELL} DApp App(c: Cell) { proc write(v) {} } theorem t: App implements Cell given clients = 1, each write(1);`;
-  const mutant = restoreSpecifications(parsed(text), parsed(mutatedText(mutationsOf(text)[0]!)));
+  const mutant = withUnmutatedSpecifications(parsed(text), parsed(mutatedText(mutationsOf(text)[0]!)));
   expect(printProgram(mutant)).toMatch(
     /^ADO Cell as specified \{[^}]*this.x := v;[\s\S]*ADO Cell \{[^}]*\{\}[\s\S]*implements Cell as specified/,
   );

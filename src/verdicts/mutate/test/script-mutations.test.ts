@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { parseJavaScriptFile } from "../../../base/javascript/parse.ts";
-import { showMutation } from "../mutation.ts";
+import { describeMutation } from "../mutation.ts";
 import { scriptMutations } from "../script-mutations.ts";
 
 function shownOf(files: { readonly [file: string]: string }, steps = ["go"]) {
@@ -8,7 +8,7 @@ function shownOf(files: { readonly [file: string]: string }, steps = ["go"]) {
     source: { file, text },
     tree: parseJavaScriptFile(file, text)!,
   }));
-  return scriptMutations(scripts, { names: steps, functions: new Set() }).map(showMutation);
+  return scriptMutations(scripts, { names: steps, functions: new Set() }).map(describeMutation);
 }
 
 test.each([

@@ -6,7 +6,7 @@ import { system } from "../../../modelling/model/vocabulary.ts";
 import { equal } from "../../../modelling/schema/equal.ts";
 import { range, record } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
-import { PackedView } from "../../../search/explore/steps/packed-view.ts";
+import { PackedStateView } from "../../../search/explore/steps/packed-view.ts";
 import { readTrackingDraft } from "../watched-draft.ts";
 
 const idle = { initial: () => undefined, explain: () => ({ why: "it moved" }), events: [], print: () => [] };
@@ -27,7 +27,7 @@ const state = instance.root.initial;
 type Counting = { readonly spent: { [fault: string]: number } };
 
 const DRAFTS: [string, (of: Instance) => unknown][] = [
-  ["packed", (of) => new PackedView(of).draft],
+  ["packed", (of) => new PackedStateView(of).draft],
   ["plain", (of) => plainDraftOf(of, { state: of.root.initial })],
   ["strict", (of) => new ReusableDraft(of, {}).show(of.root.initial)],
   ["watched", (of) => readTrackingDraft(of, { state: of.root.initial }, {})],

@@ -8,7 +8,7 @@ import { equal } from "../../../modelling/schema/equal.ts";
 import { array, flag, list, node, range, record, set } from "../../../modelling/schema/schema.ts";
 import { explore } from "../../../search/explore/explore.ts";
 import { findSymmetry } from "../../../search/explore/reduce/interchangeable.ts";
-import { PackedView } from "../../../search/explore/steps/packed-view.ts";
+import { PackedStateView } from "../../../search/explore/steps/packed-view.ts";
 import { smrSpecification } from "../../../specifications/ado/smr.ts";
 import { matchesBranch } from "../../../specifications/refine/refines-ado.ts";
 import { replay } from "../replay.ts";
@@ -51,7 +51,10 @@ const viewed = <A>(view: (s: Draft) => A, parts: Partial<Specification<A>> = {})
 function firstViews(view: (s: Draft) => unknown): (() => unknown)[] {
   const instance = instantiate(viewed(view));
   const property = instance.properties[0]![1] as Refines<unknown, unknown>;
-  const drafts = [new PackedView(instance).draft, plainDraftOf(instance, { state: instance.root.initial })];
+  const drafts = [
+    new PackedStateView(instance).draft,
+    plainDraftOf(instance, { state: instance.root.initial }),
+  ];
   return drafts.map((draft) => () => abstractViewAsJson(property, draft));
 }
 

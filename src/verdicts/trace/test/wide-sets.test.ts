@@ -5,7 +5,7 @@ import { enabledSteps, initialStates } from "../../../modelling/model/plain.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { elementOf } from "../../../modelling/schema/received.ts";
 import { range, set } from "../../../modelling/schema/schema.ts";
-import { EnabledSteps } from "../../../search/explore/steps/enabled-steps.ts";
+import { EnabledStepEnumerator } from "../../../search/explore/steps/enabled-steps.ts";
 import { replay } from "../replay.ts";
 import { documentsOf } from "./fixtures/documents.ts";
 
@@ -32,7 +32,7 @@ const picking = model({
 test("A parameter ranges over a wide set in the order of the domain, in packed and plain states", () => {
   const instance = instantiate(picking);
   const [first] = initialStates(instance);
-  const packed = new EnabledSteps(instance).of(packState(instance, first!));
+  const packed = new EnabledStepEnumerator(instance).of(packState(instance, first!));
   const expected = [1, 5, 9].map((picked) => ({ all: [1, 5, 9], picked }));
   expect(packed.map(({ after }) => instance.root.load(after, instance.address))).toEqual(expected);
   expect([...enabledSteps(instance, first!)].map(({ after }) => after)).toEqual(expected);

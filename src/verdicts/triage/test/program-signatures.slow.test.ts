@@ -8,7 +8,7 @@ import { runToCompletion } from "../../../search/explore/paths/interruptible.ts"
 import { theoremIn } from "../../../systems/language/test/fixtures/client-symmetry.ts";
 import { matchesAnySignature, type ViolationSignature } from "../signature.ts";
 import { trailOfPlainStates } from "../trail.ts";
-import { Triage } from "../triage.ts";
+import { DistinctViolationCollector } from "../triage.ts";
 import { BUY_UNGUARDED, type Edit, edited, ORDERS, RACE_FIXED, SHOP } from "./fixtures/programs.ts";
 
 async function signaturesOf(source: string, options: CheckOptions = {}): Promise<ViolationSignature[]> {
@@ -89,7 +89,7 @@ describe("a race in one procedure of a program", () => {
     const signed = violations!.map(({ trace }) => {
       const states = [trace!.first, ...trace!.steps].map(({ state }) => state);
       const actions = trace!.steps.map(({ action }) => action);
-      const triage = new Triage(instance, ["always"], []);
+      const triage = new DistinctViolationCollector(instance, ["always"], []);
       return runToCompletion(triage.addRun(trailOfPlainStates(instance, states, actions), "always"))
         ?.signature;
     });

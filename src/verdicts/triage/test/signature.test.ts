@@ -5,7 +5,7 @@ import {
   matchesAnySignature,
   normalizeExceptionText,
   normalizeViolationReason,
-  propertyOfId,
+  propertyOfViolationId,
   violationId,
 } from "../signature.ts";
 
@@ -79,5 +79,5 @@ testForAll([anyText, anyText], { seed: 1 })("any text gives a signature of one l
     exception: normalizeExceptionText(why).exception,
   };
   expect(`${signature.reason}${signature.exception}`).not.toContain("\n");
-  expect(propertyOfId(violationId(signature))).toBe(property);
+  expect(propertyOfViolationId(violationId(signature))).toBe(property);
 });

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { Snapshot } from "../../../../search/explore/checkpoints/snapshot.ts";
+import type { SearchSnapshot } from "../../../../search/explore/checkpoints/snapshot.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { folder } from "../../../cli/test/fixtures/command.ts";
 import { CheckpointReader, type SearchIdentity, writeCheckpoint } from "../../files/checkpoint-format.ts";
@@ -22,7 +22,7 @@ const identity: SearchIdentity = {
 const shared = new Int32Array(new SharedArrayBuffer(4 * 2 ** 21));
 for (const i of shared.keys()) shared[i] = Math.imul(i, 0x9e3779b1);
 
-const snapshot: Snapshot = {
+const snapshot: SearchSnapshot = {
   header: {
     words: 1,
     blocks: 2,
@@ -39,7 +39,7 @@ const snapshot: Snapshot = {
   parts: [Int32Array.of(64, 6), shared, Uint16Array.of(1, 2, 3, 4, 5)],
 };
 
-const emptyParts = (): Snapshot["parts"] => [
+const emptyParts = (): SearchSnapshot["parts"] => [
   new Int32Array(2),
   new Int32Array(shared.length),
   new Uint16Array(5),

@@ -3,7 +3,11 @@ import { loadCatalog } from "../../../../../models/catalog.ts";
 import { noAccessPatterns } from "../../../../modelling/schema/drafts/replaced-parts.ts";
 import { counting, expectRefused, folder } from "../../../cli/test/fixtures/command.ts";
 import { readToolVersion } from "../../process/tool-version.ts";
-import { type Announcement, planAnnouncedRun, readAnnouncement } from "../../queue/announcement.ts";
+import {
+  type DistributedRunAnnouncement,
+  planAnnouncedRun,
+  readAnnouncement,
+} from "../../queue/announcement.ts";
 import { stranger } from "../fixtures/stranger.ts";
 
 const cwd = folder({ "model.ts": counting() });
@@ -27,7 +31,7 @@ describe.concurrent("a queue", () => {
 });
 
 describe("a worker", () => {
-  const announcement: Announcement = {
+  const announcement: DistributedRunAnnouncement = {
     id: "0-1",
     version: readToolVersion().version,
     target: "two-phase-commit",

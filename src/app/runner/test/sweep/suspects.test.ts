@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { sweepReportLines } from "../../../../reports/runs/sweep-text.ts";
 import { smallRaft } from "../../../../systems/nodes/test/fixtures/small-raft.ts";
-import { blankRun } from "../../../../verdicts/judge/blank-run.ts";
+import { blankRunResult } from "../../../../verdicts/judge/blank-run.ts";
 import { isRunUndecided } from "../../../../verdicts/judge/run.ts";
 import type { Violation } from "../../../../verdicts/judge/violations.ts";
 import type { SweepAxis, SweepPoint } from "../../../../verdicts/sweep/axes.ts";
@@ -16,7 +16,7 @@ const UNLIMITED = {
   slice: new SweepWorkMeter({ method: "novelty", work: Infinity }),
   maxBytes: Infinity,
 };
-const BLANK = blankRun(instantiate(smallRaft()), {
+const BLANK = blankRunResult(instantiate(smallRaft()), {
   target: "",
   repeat: "",
   properties: [],

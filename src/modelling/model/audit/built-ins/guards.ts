@@ -3,13 +3,13 @@
  * a model runs.
  */
 
-import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
+import { pendingModelCodeReports } from "../../../schema/drafts/alarm.ts";
 import { deepEqualPatches, structuredClonePatches } from "./deep-copies.ts";
 import {
   detectPromiseCreation,
   impureExportPatches,
   impureGlobalPatches,
-  libraryCapturedPatches,
+  patchesCapturedByLibraries,
   refuseGlobalCrypto,
 } from "./impure-calls.ts";
 import { discardedResultCheckPatches } from "./lost-results.ts";
@@ -22,7 +22,7 @@ let isGuarded = false;
  * of `node:vm` skips `finally` blocks, so it belongs inside of `code`.
  */
 export function runWithPatchedBuiltIns<T>(code: () => T): T {
-  const before = { isGuarded, isOn: builtInGuardSwitch.isOn, isMuted: modelCodeSignals.isMuted };
+  const before = { isGuarded, isOn: builtInGuardSwitch.isOn, isMuted: pendingModelCodeReports.isMuted };
   const undoings = isGuarded ? [] : installGuards();
   isGuarded = true;
   try {
@@ -31,7 +31,7 @@ export function runWithPatchedBuiltIns<T>(code: () => T): T {
     for (const undo of undoings) undo();
     isGuarded = before.isGuarded;
     builtInGuardSwitch.isOn = before.isOn;
-    modelCodeSignals.isMuted = before.isMuted;
+    pendingModelCodeReports.isMuted = before.isMuted;
   }
 }
 
@@ -51,16 +51,16 @@ function installGuards(): (() => void)[] {
 export function runWithPurityGuards<T>(code: () => T): T {
   if (!isGuarded) return runWithPatchedBuiltIns(() => runWithPurityGuards(code));
   const wasOn = builtInGuardSwitch.isOn;
-  const earlier = modelCodeSignals.error;
+  const earlier = pendingModelCodeReports.error;
   builtInGuardSwitch.isOn = true;
-  modelCodeSignals.error = undefined;
+  pendingModelCodeReports.error = undefined;
   try {
     const answer = code();
-    if (modelCodeSignals.error !== undefined) throw modelCodeSignals.error;
+    if (pendingModelCodeReports.error !== undefined) throw pendingModelCodeReports.error;
     return answer;
   } finally {
     builtInGuardSwitch.isOn = wasOn;
-    modelCodeSignals.error = earlier;
+    pendingModelCodeReports.error = earlier;
   }
 }
 
@@ -68,6 +68,6 @@ let hasPrepared = false;
 
 /** Call this on one of Muchado's own threads before a model file loads, so that its libraries capture the guarded functions. */
 export function patchBuiltInsForLibraries(): void {
-  if (!hasPrepared) applyPatches(libraryCapturedPatches(), false);
+  if (!hasPrepared) applyPatches(patchesCapturedByLibraries(), false);
   hasPrepared = true;
 }

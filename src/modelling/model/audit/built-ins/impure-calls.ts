@@ -1,7 +1,7 @@
 /** Detects calls whose results do not depend on the state: clocks, random numbers, timers and promises. */
 
 import { promiseHooks } from "node:v8";
-import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
+import { pendingModelCodeReports } from "../../../schema/drafts/alarm.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
 import { type AnyFunction, builtInGuardSwitch, type FunctionPatch, nodeModuleIfLoaded } from "./patch.ts";
 
@@ -30,7 +30,7 @@ function refusing(object: object, owner: string, name: string, why: string): Fun
 }
 
 /** The functions that libraries such as lodash capture when they load. */
-export const libraryCapturedPatches = (): FunctionPatch[] => [
+export const patchesCapturedByLibraries = (): FunctionPatch[] => [
   refusing(Math, "Math.", "random", CHANCE),
   refusing(Date, "Date.", "now", CLOCK),
 ];
@@ -45,7 +45,7 @@ export function impureGlobalPatches(): FunctionPatch[] {
       builtInGuardSwitch.isOn && given.length === 0 ? clock() : Reflect.construct(original, given, target),
   };
   return [
-    ...libraryCapturedPatches(),
+    ...patchesCapturedByLibraries(),
     [globalThis, "Date", (original) => new Proxy(original, date)],
     refusing(performance, "performance.", "now", CLOCK),
     refusing(process.hrtime, "process.hrtime.", "bigint", CLOCK),
@@ -83,6 +83,6 @@ export function refuseGlobalCrypto(): () => void {
 export function detectPromiseCreation(): () => void {
   return promiseHooks.onInit(() => {
     // The hook cannot throw, so the caller of the model code does.
-    if (builtInGuardSwitch.isOn) modelCodeSignals.error ??= new StateMisuse(PROMISE);
+    if (builtInGuardSwitch.isOn) pendingModelCodeReports.error ??= new StateMisuse(PROMISE);
   }) as () => void;
 }

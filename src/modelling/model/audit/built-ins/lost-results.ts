@@ -5,7 +5,7 @@
 
 import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { hasBlockBody } from "../../../../base/javascript/function-source.ts";
-import { flatteningError } from "../../../schema/drafts/collection.ts";
+import { collectionFlattenError } from "../../../schema/drafts/collection.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
 import { type AnyFunction, builtInGuardSwitch, type FunctionPatch } from "./patch.ts";
 
@@ -77,5 +77,5 @@ function requireOpens(value: unknown, depth: number): void {
   if (depth < 1 || typeof value !== "object" || value === null) return;
   if (Array.isArray(value))
     for (let i = 0; depth > 1 && i < value.length; i++) requireOpens(value[i], depth - 1);
-  else if ("$path" in value && Symbol.iterator in value) throw flatteningError(value.$path as string);
+  else if ("$path" in value && Symbol.iterator in value) throw collectionFlattenError(value.$path as string);
 }

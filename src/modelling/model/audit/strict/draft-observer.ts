@@ -4,7 +4,7 @@ import type { OutOfRange } from "../../../schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../../schema/drafts/type.ts";
 
 /** A mutable part of the state, as a strict draft shows it. */
-export interface MutablePart {
+export interface StrictDraftPart {
   readonly view: object;
   /** The draft behind the view, without its checks. */
   readonly draft: object;
@@ -20,7 +20,7 @@ export interface DraftObserver {
   /** The code reads a field or an element. */
   reading?(): void;
   /** The code gets a part. Returns the object that it gets instead. */
-  part?(part: MutablePart): object;
+  part?(part: StrictDraftPart): object;
   /** Likewise for an immutable record or array: `view` shows `value`. */
   value?(view: object, value: object): object;
   /** The code reads a property of an array, which is a part or a value. */

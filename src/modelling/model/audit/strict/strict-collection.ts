@@ -5,7 +5,7 @@ import { requireElementPredicate } from "../../../schema/drafts/callbacks.ts";
 import { type CollectionDraft, fieldwiseUseError } from "../../../schema/drafts/collection.ts";
 import { StateMisuse } from "../../../schema/drafts/errors.ts";
 import type { AnySchemaType } from "../../../schema/drafts/type.ts";
-import { SetPlace } from "../../../schema/types/set.ts";
+import { MutableSetType } from "../../../schema/types/set.ts";
 import type { DraftObserver } from "./draft-observer.ts";
 import type { AnyMethod, StrictValueViews } from "./strict-values.ts";
 
@@ -29,7 +29,7 @@ export function strictCollectionView(
     throw fieldwiseUseError(path);
   };
   function* iterate(): Generator<unknown> {
-    const isBag = type instanceof SetPlace && type.isBag;
+    const isBag = type instanceof MutableSetType && type.isBag;
     for (const element of isBag ? unchangedAhead(draft) : (draft as unknown as Iterable<unknown>))
       yield values.of(element);
   }
@@ -39,7 +39,7 @@ export function strictCollectionView(
     if (typeof value !== "function" || typeof name === "symbol") return values.of(value);
     const method = values.method(draft, value as AnyMethod, WRITING.has(name) ? path : undefined);
     if (name === "add") return (...given: unknown[]) => method(...given) && view;
-    if (!(type instanceof SetPlace && ASKING.has(name))) return method;
+    if (!(type instanceof MutableSetType && ASKING.has(name))) return method;
     return (test: AnyMethod, ...further: unknown[]) => {
       // The draft gets a wrapper of the test, which hides its parameters.
       requireElementPredicate(test, path);

@@ -3,16 +3,16 @@
  * writes that sloppy-mode code would lose. It is slow, so only the audit uses it.
  */
 
-import { runWithSignalsMuted } from "../../../schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../schema/drafts/alarm.ts";
 import type { CollectionDraft } from "../../../schema/drafts/collection.ts";
 import { joinFieldPath, OutOfRange, StateMisuse } from "../../../schema/drafts/errors.ts";
 import { type AnySchemaType, Scalar } from "../../../schema/drafts/type.ts";
 import { isNameProbedByLibraries, unknownFieldError } from "../../../schema/drafts/unknown-names.ts";
-import { ScalarArrayPlace } from "../../../schema/types/array.ts";
+import { MutableScalarArrayType } from "../../../schema/types/array.ts";
 import { elementPath, noElementZeroMessage } from "../../../schema/types/array-elements.ts";
-import { RecordPlace } from "../../../schema/types/record.ts";
-import { NestedArrayPlace } from "../../../schema/types/rows.ts";
-import type { DraftObserver, MutablePart } from "./draft-observer.ts";
+import { MutableRecordType } from "../../../schema/types/record.ts";
+import { MutableNestedArrayType } from "../../../schema/types/rows.ts";
+import type { DraftObserver, StrictDraftPart } from "./draft-observer.ts";
 import { strictCollectionView } from "./strict-collection.ts";
 import { type AnyMethod, StrictValueViews } from "./strict-values.ts";
 
@@ -31,7 +31,7 @@ class StrictViews {
   readonly #values: StrictValueViews;
   readonly #observer: DraftObserver;
   /** By their drafts, so that a part is one object however often it is read. */
-  readonly #parts = new WeakMap<object, MutablePart>();
+  readonly #parts = new WeakMap<object, StrictDraftPart>();
 
   constructor(values: StrictValueViews, observer: DraftObserver) {
     this.#values = values;
@@ -39,8 +39,11 @@ class StrictViews {
   }
 
   of(type: AnySchemaType, draft: object, path: string): object {
-    if (type instanceof RecordPlace) return this.#record(type, draft, path);
-    if (type instanceof NestedArrayPlace || (type instanceof ScalarArrayPlace && type.index.low >= 0))
+    if (type instanceof MutableRecordType) return this.#record(type, draft, path);
+    if (
+      type instanceof MutableNestedArrayType ||
+      (type instanceof MutableScalarArrayType && type.index.low >= 0)
+    )
       return this.#array(type, draft, path);
     return strictCollectionView(type, draft as CollectionDraft, this.#values, this.#observer);
   }
@@ -52,7 +55,7 @@ class StrictViews {
     let part = this.#parts.get(draft as object);
     if (part === undefined) {
       const path = (draft as CollectionDraft).$path;
-      const isRow = isElement && type instanceof RecordPlace;
+      const isRow = isElement && type instanceof MutableRecordType;
       part = {
         view: this.of(type, draft as object, path),
         draft: draft as object,
@@ -74,11 +77,11 @@ class StrictViews {
     return true;
   }
 
-  #record(type: RecordPlace<object, unknown>, draft: object, path: string): object {
+  #record(type: MutableRecordType<object, unknown>, draft: object, path: string): object {
     const fields = new Map(type.fields);
     const unknown = (name: string): Error =>
       name === "undefined"
-        ? new WrongIndex(runWithSignalsMuted(() => unknownFieldError(path, name, type.keys)).message)
+        ? new WrongIndex(runDiscardingModelReports(() => unknownFieldError(path, name, type.keys)).message)
         : unknownFieldError(path, name, type.keys);
     return new Proxy(draft, {
       get: (target, name) => {
@@ -107,14 +110,14 @@ class StrictViews {
   }
 
   #array(
-    type: NestedArrayPlace<unknown, unknown> | ScalarArrayPlace<unknown>,
+    type: MutableNestedArrayType<unknown, unknown> | MutableScalarArrayType<unknown>,
     draft: object,
     path: string,
   ): object {
     const { index } = type;
-    const element = type instanceof NestedArrayPlace ? type.row : type.item;
+    const element = type instanceof MutableNestedArrayType ? type.row : type.item;
     const fromZero = (): void => {
-      if (type instanceof ScalarArrayPlace && index.low > 0)
+      if (type instanceof MutableScalarArrayType && index.low > 0)
         throw new StateMisuse(noElementZeroMessage(path));
     };
     const outside = (name: string): OutOfRange =>
@@ -142,7 +145,7 @@ class StrictViews {
         if (name === "length") return value === (target as unknown[]).length || resized();
         if (typeof name === "string" && !Object.hasOwn(target, name))
           throw INDEX.test(name)
-            ? new WrongIndex(runWithSignalsMuted(() => outside(name)).message)
+            ? new WrongIndex(runDiscardingModelReports(() => outside(name)).message)
             : new StateMisuse(`${path}.${name} is no element of the array`);
         return this.#assign(target, name, value, elementPath(path, index, Number(name) - index.low));
       },

@@ -3,14 +3,14 @@
 import { expect, test } from "vitest";
 import * as muchado from "../../../../index.ts";
 import { compiledSystem } from "../../../../systems/compiled/compiled-system.ts";
-import { runWithSignalsMuted } from "../../../schema/drafts/alarm.ts";
+import { runDiscardingModelReports } from "../../../schema/drafts/alarm.ts";
 import { auditStates } from "../../audit/audit.ts";
 import { modelBuilderFunctions } from "../../vocabulary.ts";
 
 /** Evaluates code that the types would not allow. */
 function evaluate<T>(code: string): T {
   const words = { ...muchado, ...modelBuilderFunctions, compiledSystem, compiled, parts };
-  return runWithSignalsMuted(() =>
+  return runDiscardingModelReports(() =>
     new Function(...Object.keys(words), `return ${code};`)(...Object.values(words)),
   );
 }
@@ -35,7 +35,7 @@ function audit(parts: string): void {
     `() => system(${fields}, () => ({ actions: {}, ${parts} }))`,
   );
   const instance = muchado.instantiate({ name: "idiom", about: "one idiom", bounds: {}, system });
-  runWithSignalsMuted(() => auditStates(instance, [instance.root.initial], instance.properties));
+  runDiscardingModelReports(() => auditStates(instance, [instance.root.initial], instance.properties));
 }
 
 test.each([

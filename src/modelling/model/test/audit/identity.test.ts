@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { equal } from "../../../schema/equal.ts";
 import { array, flag, list, option, range, record, sequence, set, subset } from "../../../schema/schema.ts";
 import { auditStates } from "../../audit/audit.ts";
-import { createFileSensors } from "../../audit/sensors.ts";
+import { createFileAuditSensors } from "../../audit/sensors.ts";
 import { instantiate } from "../../instance.ts";
 import { model, type State } from "../../model.ts";
 import { enabledSteps } from "../../plain.ts";
@@ -204,7 +204,7 @@ test.for<[string, (s: Entries, given: { peer: object }) => void]>([
   ],
 ])("%s", ([, body]) => {
   // As if a file with sensors were loaded.
-  createFileSensors(0);
+  createFileAuditSensors(0);
   const build = () =>
     system(entries, ({ action, chosen }) => ({
       actions: {

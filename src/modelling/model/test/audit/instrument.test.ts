@@ -2,22 +2,22 @@ import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { parse } from "acorn";
 import { expect, test } from "vitest";
-import { modelCodeSignals } from "../../../schema/drafts/alarm.ts";
+import { pendingModelCodeReports } from "../../../schema/drafts/alarm.ts";
 import { instrumentModule } from "../../audit/instrument.ts";
-import { createFileSensors, originalFunctionText, resetSensors } from "../../audit/sensors.ts";
+import { createFileAuditSensors, originalFunctionText, resetAuditSensors } from "../../audit/sensors.ts";
 
 /** The value of an expression with sensors. */
 function probed<T>(expression: string): T {
   const { code } = instrumentModule({ code: `const value = ${expression};`, mappings: "" });
   const body = code.replace(/import .*? from ".*?";/, "");
-  return new Function("$probesOfFile", `${body} return value;`)(createFileSensors);
+  return new Function("$probesOfFile", `${body} return value;`)(createFileAuditSensors);
 }
 
 /** Whether a call asks for an audit. */
 function asks(call: () => unknown): boolean {
-  modelCodeSignals.wantsAudit = false;
+  pendingModelCodeReports.wantsAudit = false;
   call();
-  return modelCodeSignals.wantsAudit;
+  return pendingModelCodeReports.wantsAudit;
 }
 
 test.each([
@@ -41,7 +41,7 @@ test.each([
     true,
     false,
   ]);
-  resetSensors();
+  resetAuditSensors();
   expect(asks(() => code(2))).toBe(true);
   expect(originalFunctionText(code)).toBe(source);
 });

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
 import { equal } from "../../equal.ts";
-import { hasSameJsonText, isSameData } from "../../plain/same.ts";
+import { hasSameJsonText, isSameJsonValue } from "../../plain/same.ts";
 
 const values = fc.oneof(
   fc.anything({ maxDepth: 3, maxKeys: 2, withDate: true, withMap: true }),
@@ -27,14 +27,14 @@ test("Values are the same data if they have the same JSON text once their fields
   })).value;
   const textOf = (value: unknown): string => JSON.stringify(value, ["b", "a"]);
   const property = fc.property(small, small, (a, b) => {
-    expect(isSameData(a, b)).toBe(textOf(a) === textOf(b));
-    expect(isSameData(a, JSON.parse(textOf(a)))).toBe(true);
-    expect(isSameData({ toJSON: () => a }, JSON.parse(textOf(a)))).toBe(true);
+    expect(isSameJsonValue(a, b)).toBe(textOf(a) === textOf(b));
+    expect(isSameJsonValue(a, JSON.parse(textOf(a)))).toBe(true);
+    expect(isSameJsonValue({ toJSON: () => a }, JSON.parse(textOf(a)))).toBe(true);
   });
   fc.assert(property, { numRuns: 500 });
 });
 
-test.for([isSameData, equal])(
+test.for([isSameJsonValue, equal])(
   "a comparison does not take a non-enumerable field for an ordinary one (%#)",
   (compare) => {
     const state = Object.defineProperty({ up: true, x: 0 }, "spent", { value: 1 });

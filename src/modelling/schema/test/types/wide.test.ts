@@ -4,9 +4,9 @@ import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { withBoundlessTypes } from "../../drafts/boundless.ts";
 import type { DraftOf, Scalar } from "../../drafts/type.ts";
 import { bags, channels, node, option, range, record, sequence, set, subset } from "../../schema.ts";
-import type { ListPlace } from "../../types/list.ts";
+import type { MutableListType } from "../../types/list.ts";
 import { asScalar } from "../../types/values.ts";
-import { unwrapWide } from "../../types/wide.ts";
+import { unwrapInternedWideType } from "../../types/wide.ts";
 import { Packed, Plain } from "../fixtures/packed.ts";
 
 const LARGEST = Number.MAX_SAFE_INTEGER - 1;
@@ -15,8 +15,8 @@ const pair = (high: number) => asScalar(record({ a: upTo(high), b: upTo(high) })
 
 function variants(high: number, length: number): Scalar<unknown> {
   const links = channels(1, 1, { z: { log: sequence(upTo(high), length) }, y: {}, x: { a: upTo(high) } }, 1);
-  const { row } = links.row as unknown as { row: ListPlace<unknown, unknown> };
-  return unwrapWide(row.item) as Scalar<unknown>;
+  const { row } = links.row as unknown as { row: MutableListType<unknown, unknown> };
+  return unwrapInternedWideType(row.item) as Scalar<unknown>;
 }
 
 /** Each makes a type of any size. The values of its smallest form belong to all others, and must keep their order. */

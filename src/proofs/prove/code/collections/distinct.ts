@@ -3,7 +3,7 @@
 import { defineSymbols } from "../../logic/definitions.ts";
 import { and, atMost, equals, not, or, tuplesEqual } from "../../logic/formulas.ts";
 import { exists, forall } from "../../logic/quantifiers.ts";
-import { isInSpan, setComprehension, setSize } from "../../logic/sizes.ts";
+import { isInSpan, setCardinality, setComprehension } from "../../logic/sizes.ts";
 import { minus, plus } from "../../logic/sums.ts";
 import { freshVariable, type Term, TRUE, ZERO } from "../../logic/term.ts";
 import {
@@ -30,7 +30,7 @@ export function countDistinct(given: readonly ArraySegment[]): Term {
   );
   const length = plus(...segments.map(segmentItemCount));
   // To the solver, a string is a number.
-  const surplus = minus(length, setSize(setComprehension(element, isItem, undefined)));
+  const surplus = minus(length, setCardinality(setComprehension(element, isItem, undefined)));
   const hasRepeat = repeatIn(segments);
   const [repeats] = defineSymbols(
     { name: "repeats", terms: [surplus, hasRepeat], own: [] },

@@ -4,7 +4,7 @@ import { type Term, ZERO } from "../../logic/term.ts";
 import { assignArrayItem, requireHoleFreeSegments } from "../../loops/item-writes.ts";
 import { BuiltInFunction, builtInMethods, instanceReceiverGuard } from "../../values/built-in.ts";
 import type { SymbolicFunction } from "../../values/callable.ts";
-import { noteWorkSize, refuseToProve } from "../../values/execution.ts";
+import { noteWorkSizeWatchpoint, refuseToProve } from "../../values/execution.ts";
 import { ARRAY_HOLE, holeToUndefined, type IterableObject, SymbolicArray } from "../../values/list.ts";
 import { integerSpanSegments } from "../../values/segment.ts";
 import { SingleUseGuard } from "../../values/single-use.ts";
@@ -12,7 +12,7 @@ import { integerTermOf, OpaqueValue, unionCasesOf, type Value } from "../../valu
 import { readArrayMember, symbolicArrayMethod } from "../array-methods.ts";
 
 export function symbolicIndexRange(length: Term): SymbolicArray {
-  noteWorkSize(length);
+  noteWorkSizeWatchpoint(length);
   return new SymbolicArray(integerSpanSegments({ low: ZERO, high: length }));
 }
 

@@ -9,7 +9,7 @@ import { refuseToProve } from "../../values/execution.ts";
 import { type IterableObject, SymbolicArray } from "../../values/list.ts";
 import { SymbolicRecord } from "../../values/record.ts";
 import { singleItemSegment } from "../../values/segment.ts";
-import { mergeValues, SymbolicObject, type Value } from "../../values/value.ts";
+import { mergeValuesByCondition, SymbolicObject, type Value } from "../../values/value.ts";
 import { forEachInArray } from "../array-methods.ts";
 import { concatLists, filterList, mapList, someItemPasses } from "../lists.ts";
 import { readNamedMember } from "../members.ts";
@@ -53,7 +53,7 @@ export class SymbolicLocalMap extends SymbolicObject implements IterableObject {
       when: hasKey(key)(entry),
       value: readNamedMember(entry, "value"),
     }));
-    return mergeValues(last.when, last.value, undefined);
+    return mergeValuesByCondition(last.when, last.value, undefined);
   }
 
   has(key: Value): Term {

@@ -1,7 +1,7 @@
 /** A JavaScript `Set` that a body or a property builds for itself, or that is a constant of the model. */
 
 import { and, ite, lessThan, not } from "../../logic/formulas.ts";
-import { setComprehension, setSize } from "../../logic/sizes.ts";
+import { setCardinality, setComprehension } from "../../logic/sizes.ts";
 import { plus } from "../../logic/sums.ts";
 import { freshVariable, ONE, Term, ZERO } from "../../logic/term.ts";
 import { builtInMethods, instanceReceiverGuard, lookUpBuiltIn } from "../../values/built-in.ts";
@@ -90,7 +90,7 @@ export class SymbolicLocalSet extends SymbolicObject {
       if (!(sample instanceof Term)) return ite(listIncludes(this.#added, sample), ONE, ZERO);
       // To the solver, a string is a number.
       const element = freshVariable(sample.sort);
-      return setSize(setComprehension(element, listIncludes(this.#added, element), undefined));
+      return setCardinality(setComprehension(element, listIncludes(this.#added, element), undefined));
     });
     return plus(...counts);
   }

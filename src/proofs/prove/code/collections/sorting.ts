@@ -11,14 +11,14 @@ import {
   or,
   tuplesEqual,
 } from "../../logic/formulas.ts";
-import { substitution } from "../../logic/quantifiers.ts";
+import { makeSubstitution } from "../../logic/quantifiers.ts";
 import { linearForm, minus, plus, times, weightedSum } from "../../logic/sums.ts";
 import { FALSE, literal, ONE, type Term, ZERO } from "../../logic/term.ts";
 import { mergeSegments } from "../../loops/effects.ts";
 import { callSymbolicFunction, SymbolicFunction } from "../../values/callable.ts";
 import { noteUnwatchedOperations, operationLocationsIn } from "../../values/concrete.ts";
 import {
-  captureExecutionNotes,
+  captureHazardsAndWatchpoints,
   noteHazard,
   noteSolverDifficulty,
   refuseToProve,
@@ -35,7 +35,12 @@ import {
   withFreshBinders,
 } from "../../values/segment.ts";
 import { allItemsSatisfy } from "../../values/shapes.ts";
-import { activeCaseSatisfies, firstMatchingValue, integerTermOf, type Value } from "../../values/value.ts";
+import {
+  activeUnionCaseSatisfies,
+  firstMatchingValue,
+  integerTermOf,
+  type Value,
+} from "../../values/value.ts";
 import { defaultSortComparator } from "./text-order.ts";
 
 const INCONSISTENT =
@@ -43,10 +48,11 @@ const INCONSISTENT =
 
 export function sortList(list: SymbolicArray, comparison?: Value): SymbolicArray {
   const compare = comparison === undefined ? defaultSortComparator(list) : comparison;
-  if (activeCaseSatisfies(compare, (one) => literal(!(one instanceof SymbolicFunction))) !== FALSE)
+  if (activeUnionCaseSatisfies(compare, (one) => literal(!(one instanceof SymbolicFunction))) !== FALSE)
     refuseToProve(INCONSISTENT);
   const { segments } = list;
-  const isDefined = (item: Value): Term => activeCaseSatisfies(item, (one) => literal(one !== undefined));
+  const isDefined = (item: Value): Term =>
+    activeUnionCaseSatisfies(item, (one) => literal(one !== undefined));
   noteHazard(
     "limit",
     not(allItemsSatisfy(list, isDefined)),
@@ -63,7 +69,7 @@ export function sortList(list: SymbolicArray, comparison?: Value): SymbolicArray
 function compareItems(compare: Value, [a, b]: readonly [ArraySegment, ArraySegment], are: Term): Term {
   const { place } = symbolicExecution;
   const ask = (): Term => integerTermOf(callSymbolicFunction(compare, a.item, b.item));
-  const { result, hazards, watchpoints } = captureExecutionNotes(() =>
+  const { result, hazards, watchpoints } = captureHazardsAndWatchpoints(() =>
     runUnderCondition(
       are,
       () => runWithoutSideEffects(ask, "a proof needs a comparison that changes nothing"),
@@ -123,7 +129,7 @@ function sortByKeys(items: ArraySegment, compare: Value): ArraySegment {
   const areTwo = and(items.when, items.guard, other.guard, not(tuplesEqual(ours, theirs)));
   const answer = compareItems(compare, [items, other], areTwo);
   const keys = [...new Set(keysIn(answer, (part) => part.mentions(ours) && !part.mentions(theirs)))];
-  const others = keys.map(substitution(ours, theirs));
+  const others = keys.map(makeSubstitution(ours, theirs));
   const agrees = and(
     equals(lessThan(answer, ZERO), lexicographicallyLess(keys, others)),
     equals(lessThan(ZERO, answer), lexicographicallyLess(others, keys)),

@@ -2,7 +2,7 @@
 
 import { and, atMost, equals, implies, ite, lessThan } from "../../logic/formulas.ts";
 import { forall } from "../../logic/quantifiers.ts";
-import { minus, possibleValues } from "../../logic/sums.ts";
+import { minus, possibleTermValues } from "../../logic/sums.ts";
 import { freshVariable, literal, type Sort, Term, ZERO } from "../../logic/term.ts";
 import { nativeFunction, type SymbolicFunction } from "../../values/callable.ts";
 import { noteSolverDifficulty, refuseToProve, symbolicExecution } from "../../values/execution.ts";
@@ -39,7 +39,9 @@ type Key = (item: NonUnionValue) => Value;
 /** The texts that an item can have, if they are few. */
 function textsOf(item: NonUnionValue): string[] | undefined {
   if (!(item instanceof Term)) return item === null ? ["null"] : undefined;
-  return item.sort === "Bool" ? ["false", "true"] : possibleValues(item)?.map((one) => String(one.literal));
+  return item.sort === "Bool"
+    ? ["false", "true"]
+    : possibleTermValues(item)?.map((one) => String(one.literal));
 }
 
 /** The rank of an item among all texts that the items can have; `undefined` unless those are few. */

@@ -1,5 +1,5 @@
 /** Evaluates a program's expressions on symbolic values. It mirrors `systems/language/compile/evaluate.ts`. */
-import { TENTATIVE_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
+import { OPAQUE_SUCCESS_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
 import type {
   AccessPathSegment,
   Term as Expression,
@@ -21,7 +21,6 @@ import {
   ifThenElse,
   isTrue,
   lacksVariant,
-  NO_VALUE,
   numberTermOf,
   type SymbolicValue,
   scalarValue,
@@ -32,6 +31,7 @@ import {
   symbolicMapOf,
   symbolicMapValue,
   tupleValue,
+  UNUSED_SYMBOLIC_VALUE,
   valuesEqual,
   withMapEntry,
 } from "./symbolic.ts";
@@ -98,7 +98,7 @@ export class SymbolicEvaluator {
   /** @throws Refusal */
   value(expression: Expression): SymbolicValue {
     const value = this.copy(expression);
-    if (and(this.#path, hasVariant(value, variantNameOf(TENTATIVE_ANSWER))) === FALSE) return value;
+    if (and(this.#path, hasVariant(value, variantNameOf(OPAQUE_SUCCESS_ANSWER))) === FALSE) return value;
     throw new Refusal(
       expression.span,
       "a proof cannot follow the answer of a pull or an invocation, which is tentative",
@@ -125,7 +125,7 @@ export class SymbolicEvaluator {
         return scalarValue(me);
       case "request":
         this.failIf(literal(request === undefined), expression.span, "`request` means nothing here");
-        return request ?? NO_VALUE;
+        return request ?? UNUSED_SYMBOLIC_VALUE;
       case "some":
         return compoundValue({ kind: "some", value: null }, [this.plain(expression.value)]);
       case "tuple":
@@ -360,7 +360,7 @@ export class SymbolicEvaluator {
     const value = this.plain(argument);
     if (builtIn === "the") {
       this.failIf(lacksVariant(value, "some"), span, "None has no value to take");
-      return value.get("some")?.parts[0] ?? NO_VALUE;
+      return value.get("some")?.parts[0] ?? UNUSED_SYMBOLIC_VALUE;
     }
     if (builtIn === "len") this.failIf(lacksVariant(value, "string", "map"), span, "this has no length");
     return selectByFirstCondition(

@@ -17,15 +17,15 @@ import {
   hasVariant,
   ifThenElse,
   isTrue,
-  NO_VALUE,
   type SymbolicValue,
   scalarValue,
   selectByFirstCondition,
   symbolicConstant,
   tupleValue,
+  UNUSED_SYMBOLIC_VALUE,
   valuesEqual,
 } from "./symbolic.ts";
-import type { SymbolicCall, SymbolicRequest, SymbolicState } from "./symbolic-state.ts";
+import type { SymbolicCall, SymbolicOperationOperands, SymbolicState } from "./symbolic-state.ts";
 
 /** The state that a step changes, and the hazards that it has met so far. */
 interface StepUnderWay {
@@ -36,10 +36,10 @@ interface StepUnderWay {
 const NO = symbolicConstant(false);
 
 /** Runs the method of an invocation on the committed state.  @returns its answer */
-export function commitMethod(
+export function applyMethodToCommittedState(
   { after, hazards }: StepUnderWay,
   { place: { ado, operation }, me }: SymbolicCall,
-  { object, given, request }: SymbolicRequest,
+  { object, given, request }: SymbolicOperationOperands,
 ): SymbolicValue {
   const { setting } = after;
   const answers = setting.groupsOf(ado, object).map(({ group, when, index }) => {
@@ -53,7 +53,7 @@ export function commitMethod(
       { setting, me, request, hazards },
     );
     if (returned) after.setAll(fields, index, returned.frame, when);
-    return [when, returned?.value ?? NO_VALUE] as const;
+    return [when, returned?.value ?? UNUSED_SYMBOLIC_VALUE] as const;
   });
   return selectByFirstCondition(answers);
 }
@@ -65,7 +65,7 @@ export function commitMethod(
 export function wouldMethodWrite(
   before: SymbolicState,
   { place: { ado, operation }, me }: SymbolicCall,
-  { object, given, request }: SymbolicRequest,
+  { object, given, request }: SymbolicOperationOperands,
 ): Term {
   const { setting } = before;
   const writes = setting.groupsOf(ado, object).map(({ group, when, index }) => {
@@ -83,7 +83,7 @@ export function wouldMethodWrite(
 }
 
 /** Lets a call take effect in the specification, if that is due and `mayBe` holds.  @returns the specification's answer */
-export function takeEffectIfDue(
+export function applyCallToSpecificationIfDue(
   { after, hazards }: StepUnderWay,
   { code, method }: CallableProcedure,
   call: Omit<SymbolicCall, "place">,
@@ -118,7 +118,7 @@ export function takeEffectIfDue(
 }
 
 /** Whether a call may end with `value`, after the specification has given `answer`. */
-export function isExplainedBySpecification(
+export function isResultAllowedBySpecification(
   value: SymbolicValue,
   answer: SymbolicValue,
   changesState: boolean,

@@ -13,17 +13,17 @@ import {
   hasVariant,
   isTrue,
   lacksVariant,
-  NO_VALUE,
   numberTermOf,
   type SymbolicValue,
+  type SymbolicValueTemplate,
   scalarValue,
   selectByFirstCondition,
   symbolicBoolean,
   symbolicConstant,
   symbolicMapOf,
   tupleValue,
-  type ValuePattern,
-  valuePatternsOfShape,
+  UNUSED_SYMBOLIC_VALUE,
+  valueTemplatesOfShape,
 } from "./symbolic.ts";
 import type { SymbolicCall, SymbolicState } from "./symbolic-state.ts";
 
@@ -61,7 +61,7 @@ export function conjunctHoldsFor(
 }
 
 /** Some of the values that a quantifier ranges over. */
-interface Members extends ValuePattern {
+interface Members extends SymbolicValueTemplate {
   readonly when: Term;
 }
 
@@ -114,7 +114,9 @@ class View {
     const call = this.#call!;
     const { program } = state.setting;
     const { me } = evaluation.context;
-    const [first = NO_VALUE, second = NO_VALUE] = operands.map((operand) => evaluation.value(operand));
+    const [first = UNUSED_SYMBOLIC_VALUE, second = UNUSED_SYMBOLIC_VALUE] = operands.map((operand) =>
+      evaluation.value(operand),
+    );
     const issued = symbolicMapOf(state.get(tables.FRESH_ARGUMENTS_TABLE, ZERO));
     switch (name) {
       case "done":
@@ -200,7 +202,7 @@ class View {
         if (list.kind !== "list") {
           const whole = evaluation.value(list);
           const map = symbolicMapOf(whole);
-          return valuePatternsOfShape(map.keys).map(({ variables, value }) => ({
+          return valueTemplatesOfShape(map.keys).map(({ variables, value }) => ({
             variables,
             value: map.get(value),
             when: and(hasVariant(whole, "map"), map.has(value)),

@@ -2,7 +2,7 @@
  * Runs compiled code on symbolic values, along all paths at once. It mirrors `systems/language/compile/run-procedure.ts`. Paths that reach the
  * same instruction are merged, and the earliest instruction runs first, so a loop ends before the code behind it runs.
  */
-import { TENTATIVE_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
+import { OPAQUE_SUCCESS_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
 import type {
   ControlFlowGraph,
   Instruction,
@@ -121,7 +121,7 @@ class Running {
         if (instruction.kind === "pull" && this.#context.setting.program.isAtomic)
           this.arrive(at + 1, {
             when,
-            frame: frame.with(instruction.result, symbolicConstant(TENTATIVE_ANSWER)),
+            frame: frame.with(instruction.result, symbolicConstant(OPAQUE_SUCCESS_ANSWER)),
           });
         else this.arrive(at, path, this.#waiting);
     }

@@ -2,10 +2,10 @@
 
 import type {
   AbstractProgram,
-  ObjectOrFamily,
-  WaiterKind,
+  AdoObjectOrFamily,
+  CallFrameHolderKind,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
-import type { ProgramSizes } from "../../../../systems/language/abstraction/sizes.ts";
+import type { ProgramSizeParameters } from "../../../../systems/language/abstraction/sizes.ts";
 import type { LiteralOrigin } from "../../../../systems/language/compile/control-flow-graph.ts";
 import { and, atMost, lessThan, not } from "../../logic/formulas.ts";
 import { plus, plusConstant } from "../../logic/sums.ts";
@@ -13,8 +13,8 @@ import { freshConstant, literal, ONE, type Term, TRUE, ZERO } from "../../logic/
 import { type ConcreteStateAndMove, SymbolTable } from "./vocabulary.ts";
 
 /** The objects of a group have the numbers from `first` to before `end`. */
-export interface ObjectGroupIndexRange {
-  readonly group: ObjectOrFamily;
+export interface AdoFamilyIndexRange {
+  readonly group: AdoObjectOrFamily;
   readonly first: Term;
   readonly size: Term;
   readonly end: Term;
@@ -28,18 +28,18 @@ export class ProgramFormulaContext {
   readonly open: ReadonlyMap<string, Term>;
   /** That each of those is at least its least. */
   readonly premise: Term;
-  readonly #extents: ObjectGroupIndexRange[] = [];
+  readonly #extents: AdoFamilyIndexRange[] = [];
 
   /** The client that takes a step, and the invocation that the step commits. */
   readonly me = this.number("me", ({ move }) => move!.me);
   readonly invocation = this.number("invocation", ({ move }) => move!.invocation);
   /** Any other client, and any invocation that the step does not add. */
-  readonly bystanders: { readonly [holder in WaiterKind]: Term } = {
+  readonly bystanders: { readonly [holder in CallFrameHolderKind]: Term } = {
     client: freshConstant("other", "Int"),
     sent: freshConstant("older", "Int"),
   };
 
-  constructor(program: AbstractProgram, { least, clients }: ProgramSizes) {
+  constructor(program: AbstractProgram, { least, clients }: ProgramSizeParameters) {
     this.program = program;
     const sizeIn =
       (name: string) =>
@@ -63,7 +63,7 @@ export class ProgramFormulaContext {
     return and(atMost(ONE, number), atMost(number, this.clients));
   }
 
-  extentOf(name: string): ObjectGroupIndexRange {
+  extentOf(name: string): AdoFamilyIndexRange {
     return this.#extents.find(({ group }) => group.name === name)!;
   }
 
@@ -76,7 +76,7 @@ export class ProgramFormulaContext {
   }
 
   /** The groups to which an object of some ADO may belong, each with its condition, and the object's index in the group's tables. */
-  groupsOf(ado: string | undefined, object: Term): { group: ObjectOrFamily; when: Term; index: Term }[] {
+  groupsOf(ado: string | undefined, object: Term): { group: AdoObjectOrFamily; when: Term; index: Term }[] {
     const own = this.#extents.filter(({ group }) => ado === undefined || group.type.name === ado);
     const isBefore = own.map(({ end }, i) => (i === own.length - 1 ? TRUE : lessThan(object, end)));
     return own.map(({ group, first }, i) => ({

@@ -1,6 +1,9 @@
 /** A state of an abstract program as terms. It mirrors `systems/language/abstraction/state.ts`. */
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import type { WaiterKind, WaitPoint } from "../../../../systems/language/abstraction/abstract-program.ts";
+import type {
+  CallFrameHolderKind,
+  WaitPoint,
+} from "../../../../systems/language/abstraction/abstract-program.ts";
 import type { AbstractState, WaitingCall } from "../../../../systems/language/abstraction/state.ts";
 import * as tables from "../../../../systems/language/abstraction/tables.ts";
 import type { AdoInstruction } from "../../../../systems/language/compile/control-flow-graph.ts";
@@ -14,7 +17,6 @@ import {
   hasVariant,
   ifThenElse,
   isTrue,
-  NO_VALUE,
   numberTermOf,
   type SymbolicValue,
   scalarValue,
@@ -22,6 +24,7 @@ import {
   shapeOfSymbolic,
   symbolicBoolean,
   symbolicConstant,
+  UNUSED_SYMBOLIC_VALUE,
 } from "./symbolic.ts";
 
 type Table = tables.StateTableName;
@@ -32,7 +35,7 @@ type Column = (index: Term) => SymbolicValue;
 export type SymbolicCall = WaitingCall<Term, SymbolicValue>;
 
 /** An operation with its operands evaluated. */
-export interface SymbolicRequest {
+export interface SymbolicOperationOperands {
   readonly object: Term;
   readonly given: readonly SymbolicValue[];
   readonly request: SymbolicValue | undefined;
@@ -73,7 +76,7 @@ export class SymbolicState {
   /** Stands for every first state. */
   static first(setting: ProgramFormulaContext): SymbolicState {
     const { program } = setting;
-    const state = new SymbolicState(setting, () => NO_VALUE);
+    const state = new SymbolicState(setting, () => UNUSED_SYMBOLIC_VALUE);
     const fill = (table: Table, values: readonly Value[]): void => {
       const shape = shapeUnion(values.map((value) => shapeOfSymbolic(symbolicConstant(value))));
       state.written.push([table, shape]);
@@ -172,12 +175,12 @@ export class SymbolicState {
   }
 
   /** Whether a client waits at a place, or a pending invocation was made there. Without a place: whether a client is in no call. */
-  isAt(holder: WaiterKind, index: Term, place: WaitPoint | undefined): Term {
+  isAt(holder: CallFrameHolderKind, index: Term, place: WaitPoint | undefined): Term {
     const exists = holder === "client" ? this.setting.isClient(index) : this.isPending(index);
     return and(exists, this.hasPlace(holder, index, place));
   }
 
-  hasPlace(holder: WaiterKind, index: Term, place: WaitPoint | undefined): Term {
+  hasPlace(holder: CallFrameHolderKind, index: Term, place: WaitPoint | undefined): Term {
     return hasVariant(
       this.get(tables.waitPointTableName(holder), index),
       variantNameOf(place ? tables.waitPointValue(place) : tables.IDLE_CLIENT_VALUE),
@@ -185,7 +188,7 @@ export class SymbolicState {
   }
 
   /** It means something only where the holder is at that place. */
-  waiting(holder: WaiterKind, index: Term, place: WaitPoint): SymbolicCall {
+  waiting(holder: CallFrameHolderKind, index: Term, place: WaitPoint): SymbolicCall {
     return {
       place,
       me: holder === "client" ? index : numberTermOf(this.get(tables.INVOCATION_SENDER_TABLE, index)),
@@ -196,7 +199,7 @@ export class SymbolicState {
   }
 
   /** The operands of a pending invocation have been evaluated without an error before, so its hazards are not collected. */
-  requestOf({ place, me, frame }: SymbolicCall, hazards: ProgramHazard[] = []): SymbolicRequest {
+  requestOf({ place, me, frame }: SymbolicCall, hazards: ProgramHazard[] = []): SymbolicOperationOperands {
     const evaluation = new SymbolicEvaluator({ setting: this.setting, me, hazards }, frame);
     const operation: AdoInstruction = place.operation;
     const object = evaluation.number(operation.object);
@@ -209,7 +212,10 @@ export class SymbolicState {
   ofInvocation(invocation: Term, take: (call: SymbolicCall) => SymbolicValue | undefined): SymbolicValue {
     const options = this.setting.program.places.map((place) => {
       const when = this.hasPlace("sent", invocation, place);
-      return [when, (when !== FALSE && take(this.waiting("sent", invocation, place))) || NO_VALUE] as const;
+      return [
+        when,
+        (when !== FALSE && take(this.waiting("sent", invocation, place))) || UNUSED_SYMBOLIC_VALUE,
+      ] as const;
     });
     return selectByFirstCondition(options);
   }

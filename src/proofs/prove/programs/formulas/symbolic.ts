@@ -32,7 +32,7 @@ export interface SymbolicMap {
 }
 
 /** Stands where no value is ever used. */
-export const NO_VALUE: SymbolicValue = new Map();
+export const UNUSED_SYMBOLIC_VALUE: SymbolicValue = new Map();
 
 const only = (one: Omit<GuardedVariant, "when">): SymbolicValue =>
   new Map([[variantNameOf(one.example), { when: TRUE, ...one }]]);
@@ -68,7 +68,7 @@ export const EMPTY_MAP: SymbolicMap = {
   entries: EMPTY_SHAPE,
   size: ZERO,
   has: () => FALSE,
-  get: () => NO_VALUE,
+  get: () => UNUSED_SYMBOLIC_VALUE,
 };
 
 export function symbolicConstant(value: Value): SymbolicValue {
@@ -138,7 +138,7 @@ export const selectByFirstCondition = (
 ): SymbolicValue =>
   options.reduceRight(
     (rest, [when, value]) => (when === FALSE ? rest : ifThenElse(when, value, rest)),
-    NO_VALUE,
+    UNUSED_SYMBOLIC_VALUE,
   );
 
 /** The same value for where `premise` holds, without the cases that plainly contradict that. */
@@ -171,7 +171,7 @@ function sameContent(one: GuardedVariant, other: GuardedVariant): Term {
   const [a, b] = [one.map, other.map!];
   const agreesAt = (key: SymbolicValue): Term =>
     and(equals(a.has(key), b.has(key)), implies(a.has(key), valuesEqual(a.get(key), b.get(key))));
-  const keys = valuePatternsOfShape(shapeUnion([a.keys, b.keys]));
+  const keys = valueTemplatesOfShape(shapeUnion([a.keys, b.keys]));
   return and(
     equals(a.size, b.size),
     ...keys.map(({ variables, value }) => forall(variables, agreesAt(value))),
@@ -179,19 +179,19 @@ function sameContent(one: GuardedVariant, other: GuardedVariant): Term {
 }
 
 /** A value with a variable for each of its numbers and strings. */
-export interface ValuePattern {
+export interface SymbolicValueTemplate {
   readonly variables: readonly Term[];
   readonly value: SymbolicValue;
 }
 
 /** Each value of a shape that has no map matches one of these. */
-export function valuePatternsOfShape(shape: ValueShape): ValuePattern[] {
+export function valueTemplatesOfShape(shape: ValueShape): SymbolicValueTemplate[] {
   return [...shape].flatMap(([form, { example, parts }]) => {
     if (form === "number" || form === "string") {
       const unknown = freshVariable(form === "number" ? "Int" : "Name");
       return { variables: [unknown], value: scalarValue(unknown) };
     }
-    return cartesianProduct(parts.map(valuePatternsOfShape)).map((some) => ({
+    return cartesianProduct(parts.map(valueTemplatesOfShape)).map((some) => ({
       variables: some.flatMap(({ variables }) => variables),
       value: compoundValue(
         example,

@@ -18,16 +18,15 @@ import { pushEnablingCondition, stepEnablingCondition, symbolicArgumentsOf } fro
 import { noHazardHappens, type ProgramHazard } from "./expression.ts";
 import {
   allCodePathsOf,
-  commitMethod,
-  isExplainedBySpecification,
-  takeEffectIfDue,
+  applyCallToSpecificationIfDue,
+  applyMethodToCommittedState,
+  isResultAllowedBySpecification,
   wouldMethodWrite,
 } from "./method-effects.ts";
 import { executeUntilWaitOrReturn, initialCallFrame, type WaitAndReturnPaths } from "./run-code.ts";
 import {
   hasVariant,
   ifThenElse,
-  NO_VALUE,
   numberTermOf,
   type SymbolicValue,
   scalarValue,
@@ -35,9 +34,10 @@ import {
   simplifyAssuming,
   symbolicConstant,
   symbolicMapOf,
+  UNUSED_SYMBOLIC_VALUE,
   withMapEntry,
 } from "./symbolic.ts";
-import type { SymbolicCall, SymbolicRequest, SymbolicState } from "./symbolic-state.ts";
+import type { SymbolicCall, SymbolicOperationOperands, SymbolicState } from "./symbolic-state.ts";
 
 /** A step that `setting.me` takes, with `setting.invocation`. */
 export interface SymbolicTransition {
@@ -138,7 +138,7 @@ class Stepping {
         const { invoke, push } = waitPointsAfterPull(program, place);
         const { frame } = this.#resume(
           call,
-          symbolicConstant(tables.TENTATIVE_ANSWER),
+          symbolicConstant(tables.OPAQUE_SUCCESS_ANSWER),
           this.hazards,
         ).waiting.get(invoke.at)!;
         before.requestOf({ ...call, place: invoke, frame }, this.hazards);
@@ -155,14 +155,14 @@ class Stepping {
         break;
       default:
         if (place.operation.kind === "invoke")
-          this.#send(call, step.kind === "abandon" ? FAIL : symbolicConstant(tables.TENTATIVE_ANSWER));
+          this.#send(call, step.kind === "abandon" ? FAIL : symbolicConstant(tables.OPAQUE_SUCCESS_ANSWER));
         else {
           this.after.setWhere(
             tables.INVOCATION_PUSHABLE_TABLE,
             (one) => pushEnablingCondition(before, place, one),
             NO,
           );
-          this.#goOn(call, symbolicConstant(tables.TENTATIVE_ANSWER));
+          this.#goOn(call, symbolicConstant(tables.OPAQUE_SUCCESS_ANSWER));
         }
     }
   }
@@ -207,7 +207,11 @@ class Stepping {
   #send(call: SymbolicCall, answer: SymbolicValue): void {
     const { isAtomic, hasLateRequests } = this.after.setting.program;
     this.#goOn(call, answer);
-    const { when = FALSE, value = NO_VALUE, specified = NO_VALUE } = this.ending ?? {};
+    const {
+      when = FALSE,
+      value = UNUSED_SYMBOLIC_VALUE,
+      specified = UNUSED_SYMBOLIC_VALUE,
+    } = this.ending ?? {};
     const isOpen = and(literal(isAtomic), when, hasVariant(value, "FAIL"), hasVariant(specified, "unset"));
     this.#leavePending(call, { isLate: isAtomic && hasLateRequests, isOpen });
   }
@@ -267,20 +271,20 @@ class Stepping {
     this.after.setWhere(tables.INVOCATION_PENDING_TABLE, isDropped, NO);
   }
 
-  #commit(call: SymbolicCall, request: SymbolicRequest): SymbolicValue {
-    this.answer = commitMethod(this, call, request);
+  #commit(call: SymbolicCall, request: SymbolicOperationOperands): SymbolicValue {
+    this.answer = applyMethodToCommittedState(this, call, request);
     return this.answer;
   }
 
   /** The client does not run the code that follows, so an error there only keeps the call from taking effect. */
-  #commitUnheard(call: SymbolicCall, request: SymbolicRequest): SymbolicValue {
+  #commitUnheard(call: SymbolicCall, request: SymbolicOperationOperands): SymbolicValue {
     const answer = this.#commit(call, request);
     const { procedure } = call.place;
     if (procedure.method === undefined || !writesFields(procedure.method)) return call.answer;
     const hazards: ProgramHazard[] = [];
     const stops = this.#resume(call, answer, hazards);
     this.hazards.push(...hazards.filter(({ remedy }) => remedy !== undefined));
-    return takeEffectIfDue(
+    return applyCallToSpecificationIfDue(
       this,
       procedure,
       call,
@@ -314,7 +318,7 @@ class Stepping {
     const { after } = this;
     const { program } = after.setting;
     const { me, calls } = call;
-    const answer = takeEffectIfDue(this, procedure, call, stops, TRUE);
+    const answer = applyCallToSpecificationIfDue(this, procedure, call, stops, TRUE);
     const places = [...stops.waiting].map(([at, { when, frame }]) => {
       const place = program.places.find((one) => one.procedure === procedure && one.at === at)!;
       const { owned } = procedure.code;
@@ -331,7 +335,7 @@ class Stepping {
         ? NO
         : selectByFirstCondition(allCodePathsOf(stops).map(({ when, frame }) => [when, frame[slot]!])),
     );
-    const { when = FALSE, value = NO_VALUE } = stops.returned ?? {};
+    const { when = FALSE, value = UNUSED_SYMBOLIC_VALUE } = stops.returned ?? {};
     after.setAll(tables.clientVariableTableNames(program), me, variables);
     after.set(
       tables.waitPointTableName("client"),
@@ -341,7 +345,7 @@ class Stepping {
     after.setAll([tables.callCountTableName("client")], me, [counted(calls, 1)], when);
     if (when === FALSE) return;
     const isWrong = procedure.method
-      ? and(when, not(isExplainedBySpecification(value, answer, writesFields(procedure.method))))
+      ? and(when, not(isResultAllowedBySpecification(value, answer, writesFields(procedure.method))))
       : FALSE;
     this.ending = { when, value, specified: answer, isWrong };
   }

@@ -5,7 +5,7 @@ import {
   assignsToSlot,
   type InvariantConjunct,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
-import type { ProgramSizes } from "../../../../systems/language/abstraction/sizes.ts";
+import type { ProgramSizeParameters } from "../../../../systems/language/abstraction/sizes.ts";
 import { abstractStepsOf, sourceSpanOfStep } from "../../../../systems/language/abstraction/steps.ts";
 import type { StateTableName } from "../../../../systems/language/abstraction/tables.ts";
 import { and, atMost, equals, implies, not } from "../../logic/formulas.ts";
@@ -51,7 +51,7 @@ export class ProgramTranslation {
    * reachable state.
    * @throws Refusal
    */
-  constructor(program: AbstractProgram, sizes: ProgramSizes) {
+  constructor(program: AbstractProgram, sizes: ProgramSizeParameters) {
     requirePlainParameters(program);
     this.setting = new ProgramFormulaContext(program, sizes);
     this.first = SymbolicState.first(this.setting);

@@ -13,10 +13,10 @@ import { componentsOfValue, type ShapeVariant, shapeKey, type ValueShape, varian
 import {
   type GuardedVariant,
   hasVariant,
-  NO_VALUE,
   type SymbolicValue,
   symbolicConstant,
   symbolicMapValue,
+  UNUSED_SYMBOLIC_VALUE,
 } from "./symbolic.ts";
 
 /** What gives each symbol a value: a concrete state, and perhaps a move from it. */
@@ -215,7 +215,7 @@ function flatten(
   const forms = [...shape].map(([form, { example, parts }]) => {
     const own = key.get(form);
     const when = hasVariant(key, form);
-    const inner = parts.map((part, i) => flatten(own?.parts[i] ?? NO_VALUE, part));
+    const inner = parts.map((part, i) => flatten(own?.parts[i] ?? UNUSED_SYMBOLIC_VALUE, part));
     const isScalar = form === "number" || form === "string";
     const terms = isScalar
       ? [own?.scalar ?? literal(example as Literal)]

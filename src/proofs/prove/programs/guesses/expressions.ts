@@ -2,7 +2,7 @@
 
 import type {
   AbstractProgram,
-  ObjectOrFamily,
+  AdoObjectOrFamily,
 } from "../../../../systems/language/abstraction/abstract-program.ts";
 import {
   type Term as Expression,
@@ -44,7 +44,7 @@ export const ghostExpression = (name: GhostTermKind, ...operands: Expression[]):
   span,
 });
 
-export const builtInCall = (name: "len" | "the", argument: Expression): Expression => ({
+export const builtInCallExpression = (name: "len" | "the", argument: Expression): Expression => ({
   kind: "apply",
   builtIn: name,
   argument,
@@ -83,7 +83,7 @@ export const objectFieldExpression = (object: Expression, ado: string, index: nu
   span,
 });
 
-export const objectReferenceExpression = ({ name, first }: ObjectOrFamily): Expression => ({
+export const objectReferenceExpression = ({ name, first }: AdoObjectOrFamily): Expression => ({
   kind: "literal",
   value: first,
   origin: { kind: "object", name, member: 1 },

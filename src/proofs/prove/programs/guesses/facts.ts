@@ -1,6 +1,6 @@
 /** Lists what may be true in a scene, from the values that its expressions have in samples. */
 import type { ConjunctEvaluationContext } from "../../../../systems/language/abstraction/conjuncts.ts";
-import { TENTATIVE_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
+import { OPAQUE_SUCCESS_ANSWER } from "../../../../systems/language/abstraction/tables.ts";
 import {
   directSubterms,
   type Term as Expression,
@@ -15,7 +15,7 @@ import {
 import { componentsOfValue, variantNameOf } from "../formulas/shape.ts";
 import {
   binaryExpression,
-  builtInCall,
+  builtInCallExpression,
   componentExpression,
   distinctExpressions,
   expressionKey,
@@ -28,7 +28,7 @@ import {
   SELF_CLIENT_EXPRESSION,
   tupleExpression,
 } from "./expressions.ts";
-import type { GuessSubexpressions } from "./material.ts";
+import type { InvariantBuildingBlocks } from "./material.ts";
 
 /** An expression with its value in each sample; `undefined` where it has an error. */
 export interface SampledExpression {
@@ -47,7 +47,7 @@ const bitsWhere = <T>(items: readonly T[], holds: (item: T, i: number) => boolea
 
 /** The parts of a value that an expression may take. */
 function stepsInto(expression: Expression, example: Value): Expression[] {
-  if (isValueOfKind(example, "some")) return [builtInCall("the", expression)];
+  if (isValueOfKind(example, "some")) return [builtInCallExpression("the", expression)];
   if (isValueOfKind(example, "record"))
     return Object.keys(example.fields).map((name) => fieldExpression(expression, name));
   return componentsOfValue(example).map((_, i) => componentExpression(expression, i));
@@ -58,12 +58,12 @@ export class SampledPredicates {
   /** The facts that may be conditions of others. */
   readonly tests: SampledPredicate[] = [];
   readonly #samples: readonly ConjunctEvaluationContext[];
-  readonly #material: GuessSubexpressions;
+  readonly #material: InvariantBuildingBlocks;
   readonly #quantities = new Map<string, SampledExpression>();
   /** Of those, the ones that have a sort. */
   readonly #scalars: SampledExpression[];
 
-  constructor(samples: readonly ConjunctEvaluationContext[], material: GuessSubexpressions) {
+  constructor(samples: readonly ConjunctEvaluationContext[], material: InvariantBuildingBlocks) {
     this.#samples = samples;
     this.#material = material;
     this.everywhere = bitsWhere(samples, () => true);
@@ -88,7 +88,7 @@ export class SampledPredicates {
     const identity = expressionKey(expression);
     if (this.#quantities.has(identity)) return;
     const values = this.#samples.map((sample) => sample.value(expression));
-    if (values.some((value) => value !== undefined && sameValue(value, TENTATIVE_ANSWER))) return;
+    if (values.some((value) => value !== undefined && sameValue(value, OPAQUE_SUCCESS_ANSWER))) return;
     this.#quantities.set(identity, { expression, values });
     if (["some", "tuple", "list", "record", "literal"].includes(expression.kind)) return;
     for (const example of examplesIn(values))
@@ -228,7 +228,7 @@ export class SampledPredicates {
         const isListed = binaryExpression(
           binaryExpression(literalExpression(0), "<=", key),
           "&&",
-          binaryExpression(key, "<", builtInCall("len", map)),
+          binaryExpression(key, "<", builtInCallExpression("len", map)),
         );
         const ofKeys =
           kind === "int"

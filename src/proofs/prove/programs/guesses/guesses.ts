@@ -25,7 +25,7 @@ import {
   negationOf,
 } from "./expressions.ts";
 import { type SampledPredicate, SampledPredicates } from "./facts.ts";
-import { collectGuessSubexpressions, type InvariantGuessScope } from "./material.ts";
+import { collectInvariantBuildingBlocks, type InvariantGuessScope } from "./material.ts";
 import { pendingInvocationGuesses } from "./pending.ts";
 
 /** The most samples of a scene. */
@@ -85,7 +85,7 @@ export class InvariantGuesser {
       term,
       name: `${this.#sceneText(scene)}${expressionText(term, this.#program)}`,
     });
-    const material = collectGuessSubexpressions(this.#program, scene);
+    const material = collectInvariantBuildingBlocks(this.#program, scene);
     if (samples.length === 0)
       return [literalExpression(false), ...material.expressions.filter(isEquation)].map(conjunct);
     const facts = new SampledPredicates(samples, material);

@@ -38,7 +38,7 @@ import {
 /** Where a guess is to hold. */
 export type InvariantGuessScope = Pick<InvariantConjunct, "holder" | "place">;
 
-export interface GuessSubexpressions {
+export interface InvariantBuildingBlocks {
   /** The expressions that have a meaning in the scene, with all their parts. */
   readonly expressions: readonly Expression[];
   /** Every read of a map that is a field of a single object or of the specification, in any scene. */
@@ -47,10 +47,10 @@ export interface GuessSubexpressions {
   readonly conclusions: readonly Expression[];
 }
 
-export function collectGuessSubexpressions(
+export function collectInvariantBuildingBlocks(
   program: AbstractProgram,
   { holder, place }: InvariantGuessScope,
-): GuessSubexpressions {
+): InvariantBuildingBlocks {
   const procedures = place ? [place.procedure] : program.procedures;
   const hasValue = (slot: number): boolean =>
     holder !== undefined &&

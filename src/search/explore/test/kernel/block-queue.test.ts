@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BlockQueue } from "../../kernel/block-queue.ts";
-import { reserveMemory, SearchControlIndex, type SearchMemory } from "../../kernel/search-memory.ts";
+import { reserveSearchMemory, SearchControlIndex, type SearchMemory } from "../../kernel/search-memory.ts";
 
 const WORKERS = 3;
 const EARLIER = 2;
 
 /** A memory whose level in hand has blocks that the workers with these numbers came to, after some of an earlier level. */
 function levelOf(origins: readonly number[]): SearchMemory {
-  const memory = reserveMemory({ words: 1, isTiny: true }, 0, WORKERS);
+  const memory = reserveSearchMemory({ words: 1, isTiny: true }, 0, WORKERS);
   const { control, levels, origin } = memory;
   control[SearchControlIndex.depth] = 1;
   levels[1] = EARLIER;

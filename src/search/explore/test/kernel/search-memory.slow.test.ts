@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import { growVisitedTableShare } from "../../kernel/grow-table.ts";
 import { rebuildVisitedTable } from "../../kernel/index-states.ts";
 import {
-  attachMemory,
-  buffersOf,
-  bytesUsed,
-  reserveMemory,
+  attachSearchMemory,
+  reserveSearchMemory,
   SearchControlIndex,
   type SearchMemory,
   STATES_PER_BLOCK,
+  searchMemoryBuffersOf,
+  searchMemoryBytesUsed,
   wordsPerTableShare,
 } from "../../kernel/search-memory.ts";
 import {
@@ -82,7 +82,7 @@ const tags = fc
 describe("growing the table of visited states", () => {
   test.each([1, 3])("loses no entry, wherever the tags cluster, with %i workers", (workers) => {
     const property = fc.property(tags, (all) => {
-      const memory = reserveMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE * workers, workers);
+      const memory = reserveSearchMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE * workers, workers);
       const tags = all.slice(0, 2 ** memory.control[SearchControlIndex.tableBits]! * 0.7);
       for (const [i, tag] of tags.entries()) insert(memory, tag, i + 1);
       while (grow(memory)) {
@@ -95,7 +95,7 @@ describe("growing the table of visited states", () => {
   });
 
   test.each([1, 2])("keeps every folded state where it is looked for, with %i workers", (workers) => {
-    const memory = reserveMemory({ words: 12, isTiny: false }, 2 ** 21, workers);
+    const memory = reserveSearchMemory({ words: 12, isTiny: false }, 2 ** 21, workers);
     const { control, arena, fill, table, kept } = memory;
     const count = 30_000;
     control[SearchControlIndex.states] = count;
@@ -128,13 +128,13 @@ describe("growing the table of visited states", () => {
   });
 
   test("reports if tags cluster so much that an entry could be lost", () => {
-    const memory = reserveMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE, 1);
+    const memory = reserveSearchMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE, 1);
     for (let i = 0; i < 5000; i++) insert(memory, 0x4000_0001 + 2 * i, i + 1);
     expect(() => grow(memory)).toThrow("too many states have similar tags");
   });
 
   test("can go on between insertions until the table has its greatest size", () => {
-    const memory = reserveMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE, 1);
+    const memory = reserveSearchMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE, 1);
     const tags: number[] = [];
     for (let i = 0; !isAnyHashTableCrowded(memory) || grow(memory); i++) {
       tags.push(Math.imul(i, 0x85ebca6b) | 1);
@@ -147,23 +147,23 @@ describe("growing the table of visited states", () => {
 
 describe("reserving memory", () => {
   test("takes at least room for a small search, however little is asked for", () => {
-    const { fill, table } = reserveMemory({ words: 3, isTiny: false }, 0, 1);
+    const { fill, table } = reserveSearchMemory({ words: 3, isTiny: false }, 0, 1);
     expect(fill.length).toBe(64);
     expect(table.length).toBeGreaterThan(2 ** 17);
   });
 
   test("counts what is used, not what is reserved", () => {
-    const memory = reserveMemory({ words: 2, isTiny: true }, 64 * MEBIBYTE, 1);
-    const before = bytesUsed(memory);
+    const memory = reserveSearchMemory({ words: 2, isTiny: true }, 64 * MEBIBYTE, 1);
+    const before = searchMemoryBytesUsed(memory);
     expect(before).toBeLessThan(MEBIBYTE);
     memory.control[SearchControlIndex.blocks]! += 10;
-    expect(bytesUsed(memory) - before).toBe(10 * (64 * 2 * 4 + 8));
+    expect(searchMemoryBytesUsed(memory) - before).toBe(10 * (64 * 2 * 4 + 8));
   });
 
   test("gives another thread all of a reservation of more than 4 GiB", () => {
-    const memory = reserveMemory({ words: 1, isTiny: true }, 6 * 1024 * MEBIBYTE, 1);
+    const memory = reserveSearchMemory({ words: 1, isTiny: true }, 6 * 1024 * MEBIBYTE, 1);
     expect(memory.table.byteLength).toBeGreaterThan(2 ** 32);
-    const { table, arena } = attachMemory(structuredClone(buffersOf(memory)));
+    const { table, arena } = attachSearchMemory(structuredClone(searchMemoryBuffersOf(memory)));
     expect(table.length).toBe(memory.table.length);
     expect(arena.length).toBe(memory.arena.length);
   });

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { Interner } from "../../steps/interner.ts";
+import { WordArrayInterner } from "../../steps/interner.ts";
 
 const widths = fc.integer({ min: 1, max: 3 });
 const word = fc.oneof(fc.nat({ max: 3 }), fc.integer());
@@ -11,7 +11,7 @@ test("an interner numbers runs of words as a map from their text would", () => {
     return fc.tuple(fc.constant(width), fc.array(run));
   });
   const property = fc.property(scene, ([width, runs]) => {
-    const interner = new Interner(width);
+    const interner = new WordArrayInterner(width);
     const ids = new Map<string, number>();
     for (const run of runs) {
       const key = run.join();
@@ -24,7 +24,7 @@ test("an interner numbers runs of words as a map from their text would", () => {
 });
 
 test("an interner keeps its numbers however much it grows", () => {
-  const interner = new Interner(2);
+  const interner = new WordArrayInterner(2);
   const runs = Array.from({ length: 5000 }, (_, i) => Int32Array.of(i % 70, i << 13));
   expect(runs.map((run) => interner.intern(run))).toEqual(runs.map((_, i) => i));
   expect(runs.map((run) => interner.intern(run))).toEqual(runs.map((_, i) => i));

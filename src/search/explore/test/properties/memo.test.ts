@@ -2,8 +2,8 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, packState } from "../../../../modelling/model/instance.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
-import { searchPlainly } from "../../plain-search.ts";
-import { StateMemo, StatePairMemo } from "../../steps/memo.ts";
+import { runReferenceSearch } from "../../plain-search.ts";
+import { MemoizedStateFunction, MemoizedStatePairFunction } from "../../steps/memo.ts";
 import { holds, planned } from "../fixtures/models.ts";
 import { type GuardPlan, modelPlans } from "../fixtures/plans.ts";
 import { look } from "../fixtures/searched-states.ts";
@@ -19,11 +19,11 @@ describe("a memoized answer of a property", () => {
     const property = fc.property(modelPlans, fc.nat(), (plan, from) => {
       const instance = instantiate(planned(plan));
       let asked = 0;
-      const memo = new StateMemo(instance, (draft) => {
+      const memo = new MemoizedStateFunction(instance, (draft) => {
         asked++;
         return ask(plan, plan.bad, draft);
       });
-      const { states } = searchPlainly(instance);
+      const { states } = runReferenceSearch(instance);
       const shuffled = states.map((_, i) => states[(i * 7919 + from) % states.length]!.state);
       for (const state of shuffled) {
         expect(memo.answer(packState(instance, state))).toBe(ask(plan, plan.bad, look(instance, state)));
@@ -44,8 +44,8 @@ describe("a memoized answer of a property", () => {
         const first = ask(plan, plan.bad, after);
         return first === 1 ? first : 10 * first + ask(plan, plan.bad, before);
       };
-      const memo = new StatePairMemo(instance, both);
-      for (const { before, after } of searchPlainly(instance).edges.slice(0, 500)) {
+      const memo = new MemoizedStatePairFunction(instance, both);
+      for (const { before, after } of runReferenceSearch(instance).edges.slice(0, 500)) {
         const ours = before.state;
         const theirs = after;
         expect(memo.answer(packState(instance, ours), packState(instance, theirs))).toBe(
@@ -60,13 +60,13 @@ describe("a memoized answer of a property", () => {
     const property = fc.property(modelPlans, fc.constantFrom(0, 800, 2000), (plan, maxBytes) => {
       const instance = instantiate(planned(plan));
       const asked = (state: unknown): number => ask(plan, plan.bad, state);
-      const single = new StateMemo(instance, asked, undefined, maxBytes);
-      const pair = new StatePairMemo(
+      const single = new MemoizedStateFunction(instance, asked, undefined, maxBytes);
+      const pair = new MemoizedStatePairFunction(
         instance,
         (before, after) => 10 * asked(before) + asked(after),
         maxBytes,
       );
-      for (const { before, after } of searchPlainly(instance).edges.slice(0, 300)) {
+      for (const { before, after } of runReferenceSearch(instance).edges.slice(0, 300)) {
         const [was, is] = [before.state, after];
         const answers = [asked(look(instance, was)), asked(look(instance, is))] as const;
         expect(single.answer(packState(instance, is))).toBe(answers[1]);

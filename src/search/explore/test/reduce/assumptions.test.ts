@@ -10,7 +10,7 @@ import {
   type Vocabulary,
 } from "../../../../modelling/model/model.ts";
 import { system } from "../../../../modelling/model/vocabulary.ts";
-import { modelCodeSignals } from "../../../../modelling/schema/drafts/alarm.ts";
+import { pendingModelCodeReports } from "../../../../modelling/schema/drafts/alarm.ts";
 import {
   array,
   flag,
@@ -23,7 +23,7 @@ import {
 } from "../../../../modelling/schema/schema.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
-import { findIndependence } from "../../order.ts";
+import { observeStepIndependence } from "../../order.ts";
 import { findSymmetry } from "../../reduce/interchangeable.ts";
 import { runOf } from "../fixtures/symmetry.ts";
 
@@ -87,7 +87,7 @@ describe("a reduced search", () => {
   test("names what it has assumed of ids and of stable invariants, and a full one assumes nothing", () => {
     const instance = instantiate(paxos, { ballots: 1 });
     const groups = findSymmetry(instance);
-    const order = findIndependence(instance, instance.defaultProperties, groups, 20);
+    const order = observeStepIndependence(instance, instance.defaultProperties, groups, 20);
     expect(runOf(instance, explore(instance, { groups, order })).assumptions).toEqual([
       expect.stringMatching(/^a1, a2, a3 are interchangeable: no action or property names one of them/),
       expect.stringMatching(/^v1, v2 are interchangeable: /),
@@ -106,7 +106,7 @@ describe("a reduced search", () => {
   test("says that partial order leaves out a model's own test of vacuity", () => {
     const account = () => ({ vacuous: ["nobody has won"], remarks: [] });
     const instance = instantiate(counters(() => ({ account })));
-    const order = findIndependence(instance, instance.defaultProperties, [], 20);
+    const order = observeStepIndependence(instance, instance.defaultProperties, [], 20);
     expect(runOf(instance, explore(instance)).vacuous).toEqual(["nobody has won"]);
     expect(runOf(instance, explore(instance, { order })).assumptions).toEqual([
       expect.stringMatching(/only a run without partial order tests that$/),
@@ -172,7 +172,7 @@ describe("a reduced search", () => {
     const hiding = counters(({ action, always }) => ({
       actions: {
         count: action({ at: id }, ({ counts }, { at }) => {
-          const mayPass = modelCodeSignals.isMuted || at === 0 || counts.get(at) === 0;
+          const mayPass = pendingModelCodeReports.isMuted || at === 0 || counts.get(at) === 0;
           if (counts.get(at) === 3 || (!mayPass && at === 1)) return false;
           counts.set(at, counts.get(at) + 1);
         }),

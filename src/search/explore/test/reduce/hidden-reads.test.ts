@@ -16,7 +16,7 @@ import {
 } from "../../../../modelling/schema/schema.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
-import { findIndependence } from "../../order.ts";
+import { observeStepIndependence } from "../../order.ts";
 import { fullSymmetryGroups } from "../../reduce/symmetry.ts";
 import { runOf } from "../fixtures/symmetry.ts";
 
@@ -43,7 +43,7 @@ test("partial order with symmetry knows that a loop which stops early depends on
     }),
   );
   const groups = fullSymmetryGroups(instance);
-  const order = findIndependence(instance, ["available"], groups, 1);
+  const order = observeStepIndependence(instance, ["available"], groups, 1);
   expect(explore(instance, { groups, order, auditWork: 0 }).ending).toBe("violation");
 });
 
@@ -114,7 +114,7 @@ test("a reduction assumes that the order of interned elements does not matter", 
       properties: { first: always((s) => s.seen.values()[0] !== "b") },
     })),
   );
-  const { assumptions } = runOf(instance, explore(instance, { order: findIndependence(instance) }));
+  const { assumptions } = runOf(instance, explore(instance, { order: observeStepIndependence(instance) }));
   expect(assumptions).toEqual([expect.stringMatching(/interned values in seen$/)]);
 });
 
@@ -129,6 +129,6 @@ test("a reduction assumes that the order of interned values in a subset does not
       properties: { first: always((s) => s.seen[0] !== "b") },
     })),
   );
-  const { assumptions } = runOf(instance, explore(instance, { order: findIndependence(instance) }));
+  const { assumptions } = runOf(instance, explore(instance, { order: observeStepIndependence(instance) }));
   expect(assumptions).toEqual([expect.stringMatching(/interned values in seen$/)]);
 });

@@ -11,7 +11,7 @@ import type { Model } from "../../../../modelling/model/model.ts";
 import { isLong } from "../../../../test/fixtures/tiers.ts";
 import { findDeadValues } from "../../dead/find-dead-values.ts";
 import { explore } from "../../explore.ts";
-import { isInterchangeable } from "../../reduce/interchangeable.ts";
+import { isIdGroupInterchangeable } from "../../reduce/interchangeable.ts";
 import { findRoles } from "../../reduce/roles.ts";
 import type { IdGroup } from "../../reduce/symmetry.ts";
 import { EFFECTS, Planter, SHAPES } from "./fixtures/planted.ts";
@@ -37,7 +37,8 @@ const SETTINGS: readonly Setting[] = [
 
 /** Whether a search with these interchangeable ids says "holds". */
 function passes(instance: Instance, groups: readonly IdGroup[], { resetsDead }: Setting): boolean {
-  if (!groups.every((group) => isInterchangeable(instance, instance.defaultProperties, group))) return false;
+  if (!groups.every((group) => isIdGroupInterchangeable(instance, instance.defaultProperties, group)))
+    return false;
   const dead = resetsDead && findDeadValues(instance, instance.defaultProperties, groups);
   return explore(instance, { groups, dead, auditWork: 0, maxBytes: 2 ** 28 }).ending === "complete";
 }

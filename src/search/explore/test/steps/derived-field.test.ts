@@ -6,7 +6,7 @@ import { type TwoStageActionBody, twoStageActionBody } from "../../../../modelli
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { array, range, record } from "../../../../modelling/schema/schema.ts";
 import { explore } from "../../explore.ts";
-import { searchPlainly } from "../../plain-search.ts";
+import { runReferenceSearch } from "../../plain-search.ts";
 import { statesIn } from "../fixtures/searched-states.ts";
 
 const digit = range(0, 3);
@@ -48,7 +48,7 @@ test("a search that memoizes a derived field finds the states of the plain searc
   const property = fc.property(steps, fc.constantFrom(...DERIVATIONS), (chosen, next) => {
     const instance = stagedModel(chosen, next);
     const { memory } = explore(instance, { maxBytes: 2 ** 22, properties: [] });
-    const plain = searchPlainly(instance).states.map(({ state }) => JSON.stringify(state));
+    const plain = runReferenceSearch(instance).states.map(({ state }) => JSON.stringify(state));
     expect(statesIn(instance, memory).sort()).toEqual(plain.sort());
   });
   fc.assert(property, { seed: 1, numRuns: 20 });

@@ -6,8 +6,8 @@ import { enabledSteps as plainSteps } from "../../../../modelling/model/plain.ts
 import { system } from "../../../../modelling/model/vocabulary.ts";
 import { range } from "../../../../modelling/schema/schema.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
-import { searchPlainly } from "../../plain-search.ts";
-import { EnabledSteps } from "../../steps/enabled-steps.ts";
+import { runReferenceSearch } from "../../plain-search.ts";
+import { EnabledStepEnumerator } from "../../steps/enabled-steps.ts";
 import { planned } from "../fixtures/models.ts";
 import { modelPlans } from "../fixtures/plans.ts";
 
@@ -16,9 +16,9 @@ describe("the enabled steps of any state of any model", () => {
     const property = fc.property(modelPlans, (plan) => {
       const instance = instantiate(planned(plan));
       const { words } = instance;
-      const steps = new EnabledSteps(instance);
+      const steps = new EnabledStepEnumerator(instance);
       const names = instance.transitions.map(({ name }) => name);
-      for (const { state } of searchPlainly(instance).states.slice(0, 50)) {
+      for (const { state } of runReferenceSearch(instance).states.slice(0, 50)) {
         const plain = [...plainSteps(instance, state)].map(({ label, after }) => ({
           action: names.indexOf(label.action),
           choice: label.choice,
@@ -62,13 +62,13 @@ const counter = model({
 });
 
 test("the list of enabled steps has room for any number of them", () => {
-  const steps = new EnabledSteps(instantiate(counter));
+  const steps = new EnabledStepEnumerator(instantiate(counter));
   steps.list();
   expect(steps.count).toBe(201 + 101);
 });
 
 test("a step that is not enabled is not found among the enabled steps, but a similar one is", () => {
-  const steps = new EnabledSteps(instantiate(counter));
+  const steps = new EnabledStepEnumerator(instantiate(counter));
   steps.list();
   const odd = { action: 0, choice: { to: 3, by: 2 } };
   expect(steps.find(odd)).toBe(-1);

@@ -13,8 +13,8 @@ import { array, list, option, range, record, set } from "../../../../modelling/s
 import { sampleOf } from "../../../../test/fixtures/tiers.ts";
 import { simulateAndReplay } from "../../../simulate/test/fixtures/simulated.ts";
 import { explore } from "../../explore.ts";
-import { findIndependence } from "../../order.ts";
-import { searchPlainly } from "../../plain-search.ts";
+import { observeStepIndependence } from "../../order.ts";
+import { runReferenceSearch } from "../../plain-search.ts";
 import { statesIn } from "../fixtures/searched-states.ts";
 
 const digit = range(0, 3);
@@ -178,7 +178,7 @@ describe.each(settings)(
       const { instance, fault, memory } = search(body);
       expect(fault?.message).toBeUndefined();
       expect(statesIn(instance, memory).map((state) => JSON.parse(state))).toEqual([first(), after]);
-      expect(searchPlainly(instance).states.map(({ state }) => state)).toEqual([first(), after]);
+      expect(runReferenceSearch(instance).states.map(({ state }) => state)).toEqual([first(), after]);
     });
 
     test("cannot write to a part that it replaced", () => {
@@ -236,7 +236,7 @@ test("Order reduction knows what a body writes by assigning an element", () => {
       properties: { unseen: always((s) => s.done.size === 0) },
     }));
   const instance = instantiate(model({ name: "raising", about: "one row", bounds: {}, system: build }));
-  expect(findIndependence(instance).footprints.wrote[0]! & 1).toBe(1);
+  expect(observeStepIndependence(instance).footprints.wrote[0]! & 1).toBe(1);
 });
 
 test("an action that swaps records gets only the chosen records that pass its `where` filter", () => {

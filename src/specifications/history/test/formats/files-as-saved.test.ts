@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type HistoryFileOptions, parseHistory } from "../../formats/history-file.ts";
-import { transactionRecording, transactionsOf } from "../../isolation/transaction.ts";
+import { transactionLogFormat, transactionsOf } from "../../isolation/transaction.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
 
 const read = (text: string, options: Partial<HistoryFileOptions> = {}) =>
@@ -62,7 +62,7 @@ test("the extension .EDN in capitals selects the format of a history", () => {
 
 describe("transactions without processes", () => {
   const outcomesOf = (text: string, options: Partial<HistoryFileOptions> = {}) =>
-    transactionsOf(read(text, { recording: transactionRecording, endsAreEnough: true, ...options })).map(
+    transactionsOf(read(text, { recording: transactionLogFormat, endsAreEnough: true, ...options })).map(
       ({ outcome, steps }) => `${outcome} ${steps.map(({ value }) => value)}`,
     );
   const overlapping = `{:type :invoke, :value [[:append :p 1] [:r :q nil]]}

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { linearize } from "../../linearizability/linearize.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import type { History } from "../../operations/history.ts";
 import type { SequentialObject } from "../../operations/sequential-object.ts";
 import { canonicalText, type Value } from "../../operations/value.ts";
@@ -66,14 +66,14 @@ describe("on histories of some dozens of operations", () => {
         const choose = choicesOf(seed);
         const call = () => registerCalls[choose(registerCalls.length)]!;
         const history = randomHistory({
-          object: registerObject(0),
+          object: sequentialRegisterObject(0),
           clients: 6,
           operations: 60,
           lostPerMille: 30,
           choose,
           call,
         });
-        expect(linearize(history, registerObject(0)).kind).toBe("linearizable");
+        expect(linearize(history, sequentialRegisterObject(0)).kind).toBe("linearizable");
       }),
       { numRuns: 200 },
     );
@@ -117,6 +117,6 @@ describe("histories of broken objects", () => {
       choose,
       call,
     });
-    expect(linearize(history, registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(history, sequentialRegisterObject(0)).kind).toBe("not-linearizable");
   });
 });

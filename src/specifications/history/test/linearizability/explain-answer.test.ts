@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { type CallFormatter, explainWrongResult } from "../../linearizability/explain-answer.ts";
 import { nondeterministic } from "../../objects/nondeterministic.ts";
-import { queueObject } from "../../objects/queue.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialQueueObject } from "../../objects/queue.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import type { CompleteOperation } from "../../operations/history.ts";
 import type { SequentialObject } from "../../operations/sequential-object.ts";
 import { canonicalText, type Value } from "../../operations/value.ts";
@@ -26,18 +26,28 @@ function told(objects: SequentialObject<unknown>[], ...calls: Call[]): string {
 describe("the explanation of a wrong answer", () => {
   test("names the write that a stale read missed, and not an irrelevant later call", () => {
     expect(
-      told([registerObject()], [0, 1, ["write", 2], null], [2, 3, ["read"], 2], [4, 5, ["read"], null]),
+      told(
+        [sequentialRegisterObject()],
+        [0, 1, ["write", 2], null],
+        [2, 3, ["read"], 2],
+        [4, 5, ["read"], null],
+      ),
     ).toBe("c3's read returned null; expected 2. It began after c1's write(2) had returned.");
   });
 
   test("names the read that has made a concurrent write visible", () => {
     expect(
-      told([registerObject()], [0, 4, ["write", 2], null], [1, 2, ["read"], 2], [3, 5, ["read"], null]),
+      told(
+        [sequentialRegisterObject()],
+        [0, 4, ["write", 2], null],
+        [1, 2, ["read"], 2],
+        [3, 5, ["read"], null],
+      ),
     ).toBe("c3's read returned null; expected 2. It began after c2's read had returned 2.");
   });
 
   test("lists every possible answer with its order", () => {
-    expect(told([registerObject()], [0, 2, ["write", 2], null], [1, 3, ["read"], 7])).toBe(
+    expect(told([sequentialRegisterObject()], [0, 2, ["write", 2], null], [1, 3, ["read"], 7])).toBe(
       "c2's read returned 7; expected 2 or null. It overlaps c1's write(2) (returned null), but no order of the calls fits all answers. " +
         "The object returns 2 after c1's write(2), or null before any other call.",
     );
@@ -49,7 +59,7 @@ describe("the explanation of a wrong answer", () => {
       [2, 4, ["dequeue"], 1],
       [3, 5, ["dequeue"], 1],
     ];
-    expect(told([queueObject()], ...calls)).toMatch(/^c3's dequeue returned 1; expected null\. /);
+    expect(told([sequentialQueueObject()], ...calls)).toMatch(/^c3's dequeue returned 1; expected null\. /);
   });
 
   test("counts each first state, and each outcome of a nondeterministic object", () => {
@@ -61,7 +71,7 @@ describe("the explanation of a wrong answer", () => {
       ],
       key: String,
     });
-    for (const objects of [[registerObject(1), registerObject(2)], [coin]])
+    for (const objects of [[sequentialRegisterObject(1), sequentialRegisterObject(2)], [coin]])
       expect(told(objects, [0, 1, ["read"], 3])).toMatch(/^c1's read returned 3; expected 1 or 2\. /);
   });
 });

@@ -3,13 +3,13 @@ import { describe, expect, test } from "vitest";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
 import { whyNotLinearization } from "../../linearizability/replay.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import { type History, type Operation, operationEndPosition } from "../../operations/history.ts";
 import { HistoryRecorder } from "../../operations/history-recorder.ts";
 import { canonicalText } from "../../operations/value.ts";
 import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
-const object = registerObject(0);
+const object = sequentialRegisterObject(0);
 
 function explanationOf(history: History) {
   const verdict = linearize(history, object);

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { linearize } from "../../linearizability/linearize.ts";
 import { whyNotLinearization } from "../../linearizability/replay.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import type { History } from "../../operations/history.ts";
 import { HistoryRecorder } from "../../operations/history-recorder.ts";
 import type { SequentialObject } from "../../operations/sequential-object.ts";
@@ -82,7 +82,7 @@ describe("histories of a queue from Herlihy and Wing (1990), section 1", () => {
 
 describe("histories of a register", () => {
   test("an empty history is linearizable", () => {
-    expect(linearize([], registerObject())).toEqual({
+    expect(linearize([], sequentialRegisterObject())).toEqual({
       kind: "linearizable",
       linearization: [],
       configurations: 0,
@@ -92,56 +92,67 @@ describe("histories of a register", () => {
   test("a read during a write sees the old or the new value", () => {
     for (const seen of [0, 1]) {
       const history = historyOf("a write 1", "b read", `b -> ${seen}`, "a -> null");
-      expect(linearize(history, registerObject(0)).kind).toBe("linearizable");
+      expect(linearize(history, sequentialRegisterObject(0)).kind).toBe("linearizable");
     }
   });
 
   test("a read after a write does not see the old value", () => {
     const history = historyOf("a write 1", "a -> null", "b read", "b -> 0");
-    expect(linearize(history, registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(history, sequentialRegisterObject(0)).kind).toBe("not-linearizable");
   });
 
   test("of two reads during a write, the second does not see an older value than the first", () => {
     const history = historyOf("a write 1", "b read", "b -> 1", "c read", "c -> 0", "a -> null");
-    expect(linearize(history, registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(history, sequentialRegisterObject(0)).kind).toBe("not-linearizable");
   });
 
   test("a write whose client gave up may take effect late, once, or never", () => {
     const lost = ["a write 1", "a ?", "a read", "a -> 0"];
-    expect(linearize(historyOf(...lost), registerObject(0))).toMatchObject({ linearization: [1] });
-    expect(linearize(historyOf(...lost, "b read", "b -> 1"), registerObject(0))).toMatchObject({
+    expect(linearize(historyOf(...lost), sequentialRegisterObject(0))).toMatchObject({ linearization: [1] });
+    expect(linearize(historyOf(...lost, "b read", "b -> 1"), sequentialRegisterObject(0))).toMatchObject({
       linearization: [1, 0, 2],
     });
     const twice = historyOf(...lost, "b read", "b -> 1", "b write 2", "b -> null", "a read", "a -> 1");
-    expect(linearize(twice, registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(twice, sequentialRegisterObject(0)).kind).toBe("not-linearizable");
   });
 
   test("many abandoned writes do not hide a read of a value that nobody wrote", () => {
     const lost = Array.from({ length: 60 }, (_, i) => [`a write ${i}`, "a ?"]).flat();
-    const { kind, configurations } = linearize(historyOf(...lost, "b read", "b -> 99"), registerObject(0));
+    const { kind, configurations } = linearize(
+      historyOf(...lost, "b read", "b -> 99"),
+      sequentialRegisterObject(0),
+    );
     expect(kind).toBe("not-linearizable");
     expect(configurations).toBeLessThan(100);
     const reads = [3, 40, 3].flatMap((value) => ["b read", `b -> ${value}`]);
-    expect(linearize(historyOf(...lost, ...reads.slice(0, 4)), registerObject(0)).kind).toBe("linearizable");
-    expect(linearize(historyOf(...lost, ...reads), registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(historyOf(...lost, ...reads.slice(0, 4)), sequentialRegisterObject(0)).kind).toBe(
+      "linearizable",
+    );
+    expect(linearize(historyOf(...lost, ...reads), sequentialRegisterObject(0)).kind).toBe(
+      "not-linearizable",
+    );
   });
 
   test("each of two equal pending writes can take effect", () => {
     const lost = ["a write 1", "a ?", "a write 1", "a ?"];
     const onceMore = ["b write 2", "b -> null", "b read", "b -> 1"];
     const seenTwice = [...lost, "b read", "b -> 1", ...onceMore];
-    expect(linearize(historyOf(...seenTwice), registerObject(0)).kind).toBe("linearizable");
-    expect(linearize(historyOf(...seenTwice, ...onceMore), registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(historyOf(...seenTwice), sequentialRegisterObject(0)).kind).toBe("linearizable");
+    expect(linearize(historyOf(...seenTwice, ...onceMore), sequentialRegisterObject(0)).kind).toBe(
+      "not-linearizable",
+    );
   });
 
   test("a compare-and-set says whether it wrote", () => {
     const race = ["a cas 0 1", "b cas 0 2", "a -> true", "b -> false", "a read"];
-    expect(linearize(historyOf(...race, "a -> 1"), registerObject(0)).kind).toBe("linearizable");
-    expect(linearize(historyOf(...race, "a -> 2"), registerObject(0)).kind).toBe("not-linearizable");
+    expect(linearize(historyOf(...race, "a -> 1"), sequentialRegisterObject(0)).kind).toBe("linearizable");
+    expect(linearize(historyOf(...race, "a -> 2"), sequentialRegisterObject(0)).kind).toBe(
+      "not-linearizable",
+    );
   });
 
   test("a method that the object lacks is named", () => {
-    expect(() => linearize(historyOf("a increment", "a -> null"), registerObject(0))).toThrow(
+    expect(() => linearize(historyOf("a increment", "a -> null"), sequentialRegisterObject(0))).toThrow(
       new RangeError(
         "a register has no increment of 0 arguments; it has read(), write(value) and cas(old, new)",
       ),
@@ -212,7 +223,7 @@ describe("histories of a key-value store", () => {
       { ...call, client: "a", instance: "x", invoked: 2, returned: 3, result: 1 },
       { ...call, client: "a", instance: "y", invoked: 4, returned: 5, result: 0 },
     ];
-    expect(linearize(history, registerObject(0)).kind).toBe("linearizable");
+    expect(linearize(history, sequentialRegisterObject(0)).kind).toBe("linearizable");
   });
 });
 
@@ -266,7 +277,7 @@ describe("the shortcuts of the linearizability search", () => {
     return { method: "write", args: [choose(3)] };
   };
   const made = randomHistory({
-    object: registerObject(0),
+    object: sequentialRegisterObject(0),
     clients: 4,
     operations: 60,
     lostPerMille: 30,
@@ -277,9 +288,9 @@ describe("the shortcuts of the linearizability search", () => {
   const history = [...made, { ...nobodyWrote, invoked: 1000, returned: 1001 }];
 
   test("keep an exhausted search at its pinned number of configurations", () => {
-    const { isReadOnly, ...slow } = registerObject(0);
+    const { isReadOnly, ...slow } = sequentialRegisterObject(0);
     expect(isReadOnly).toBeDefined();
-    expect(linearize(history, registerObject(0))).toMatchObject({
+    expect(linearize(history, sequentialRegisterObject(0))).toMatchObject({
       kind: "not-linearizable",
       configurations: 224,
     });
@@ -294,7 +305,7 @@ describe("with limits on the linearizability search", () => {
   const hopeless = historyOf(...writes, ...returns, "a read", "a -> 3", "a read", "a -> 4");
 
   test("the answer is unknown when the configurations are spent", () => {
-    expect(linearize(hopeless, registerObject(), { maxConfigurations: 5000 })).toEqual({
+    expect(linearize(hopeless, sequentialRegisterObject(), { maxConfigurations: 5000 })).toEqual({
       kind: "unknown",
       limit: "configurations",
       configurations: 5000,
@@ -304,19 +315,19 @@ describe("with limits on the linearizability search", () => {
 
   test("a read of a value that nobody wrote is still found", () => {
     const made = historyOf(...writes, ...returns, "a read", "a -> 99");
-    expect(linearize(made, registerObject(), { maxConfigurations: 10 })).toMatchObject({
+    expect(linearize(made, sequentialRegisterObject(), { maxConfigurations: 10 })).toMatchObject({
       kind: "not-linearizable",
       furthest: 61,
       unwritten: { operation: 30, value: 99 },
     });
     // What can be known of the object's values is not known of a copy of it.
-    const other = { ...registerObject(), initial: 99 };
+    const other = { ...sequentialRegisterObject(), initial: 99 };
     expect(linearize(made, other, { maxConfigurations: 10 }).kind).toBe("unknown");
     expect(linearize(historyOf("a read", "a -> 99"), other).kind).toBe("linearizable");
   });
 
   test("the answer is unknown when the memory is spent", () => {
-    expect(linearize(hopeless, registerObject(), { maxBytes: 1 << 20 })).toMatchObject({
+    expect(linearize(hopeless, sequentialRegisterObject(), { maxBytes: 1 << 20 })).toMatchObject({
       kind: "unknown",
       limit: "bytes",
     });
@@ -324,7 +335,7 @@ describe("with limits on the linearizability search", () => {
 
   test("the answer is unknown when the caller asks to stop", () => {
     let asked = 0;
-    const verdict = linearize(hopeless, registerObject(), { keepGoing: () => ++asked < 3 });
+    const verdict = linearize(hopeless, sequentialRegisterObject(), { keepGoing: () => ++asked < 3 });
     expect(verdict).toMatchObject({ kind: "unknown", limit: "deadline" });
     expect(asked).toBe(3);
   });
@@ -343,7 +354,7 @@ describe("with limits on the linearizability search", () => {
         "returned" in operation ? { ...operation, returned: operation.returned + 100 } : operation,
       ),
     ];
-    expect(linearize(history, registerObject(), { maxConfigurations: 5000 })).toMatchObject({
+    expect(linearize(history, sequentialRegisterObject(), { maxConfigurations: 5000 })).toMatchObject({
       kind: "not-linearizable",
       part: { name: "easy" },
     });
@@ -352,22 +363,22 @@ describe("with limits on the linearizability search", () => {
   test("40 timed-out writes that nobody reads need at most 100 configurations", () => {
     const lost = Array.from({ length: 40 }, (_, index) => [`a write ${index}`, "a ?"]).flat();
     const reads = Array.from({ length: 40 }, () => ["b write 99", "b -> null", "b read", "b -> 99"]).flat();
-    expect(linearize(historyOf(...lost, ...reads), registerObject(), { maxConfigurations: 100 }).kind).toBe(
-      "linearizable",
-    );
+    expect(
+      linearize(historyOf(...lost, ...reads), sequentialRegisterObject(), { maxConfigurations: 100 }).kind,
+    ).toBe("linearizable");
   });
 });
 
 describe("a wrong sequential object", () => {
   test("is refused when an operation it calls read-only changes the state", () => {
-    const object = { ...registerObject(0), isReadOnly: () => true };
+    const object = { ...sequentialRegisterObject(0), isReadOnly: () => true };
     expect(() => linearize(historyOf("a write 1", "a -> null"), object)).toThrow(
       "read-only changed the state",
     );
   });
 
   test("is refused when its key function merges different states and so yields an invalid order", () => {
-    const object = { ...registerObject(0), key: () => "same" };
+    const object = { ...sequentialRegisterObject(0), key: () => "same" };
     const history = historyOf("a write 1", "a -> null", "a read", "a -> 0");
     expect(() => linearize(history, object)).toThrow("the linearization found is none");
   });

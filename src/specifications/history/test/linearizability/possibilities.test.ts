@@ -9,11 +9,11 @@ import {
   type PendingCall,
   possibleResults,
 } from "../../linearizability/possibilities.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import type { Value } from "../../operations/value.ts";
 import { comparePossibilities } from "../fixtures/possibilities.ts";
 
-const object = registerObject(0);
+const object = sequentialRegisterObject(0);
 const write = (value: number): PendingCall => ({ method: "write", args: [value] });
 const read: PendingCall = { method: "read", args: [] };
 const start = initialLinearizations<Value>([0]);

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { whyNotLinearization } from "../../linearizability/replay.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import type { History } from "../../operations/history.ts";
 
 const history: History = [
@@ -10,7 +10,7 @@ const history: History = [
 ];
 
 function refutation(...order: number[]): string | undefined {
-  return whyNotLinearization(order, history, registerObject(0));
+  return whyNotLinearization(order, history, sequentialRegisterObject(0));
 }
 
 describe("an order of operations", () => {
@@ -35,7 +35,7 @@ describe("an order of operations", () => {
 
   test("is refuted if the object gives another result", () => {
     const late = history.map((operation) => ({ ...operation, invoked: operation.invoked - 10 }));
-    expect(whyNotLinearization([0, 2, 1], late, registerObject(0))).toBe(
+    expect(whyNotLinearization([0, 2, 1], late, sequentialRegisterObject(0))).toBe(
       "operation 1 returned 1, but would return 2",
     );
   });

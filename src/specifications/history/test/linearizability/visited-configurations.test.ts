@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { LinearizedSet, murmurFinalize } from "../../linearizability/linearized-set.ts";
-import { AutomatonTransitionCache, UNKNOWN_STEP } from "../../linearizability/step-table.ts";
+import { LinearizedOperationSet, murmurFinalize } from "../../linearizability/linearized-set.ts";
+import { AutomatonTransitionCache, TRANSITION_NOT_CACHED } from "../../linearizability/step-table.ts";
 import { stateHashMultiplier, VisitedConfigurations } from "../../linearizability/visited-configurations.ts";
 
 const completeCount = 70;
 const pendingCount = 40;
 
-function linearizedSetOf(operations: Iterable<number>): LinearizedSet {
-  const set = new LinearizedSet(completeCount, pendingCount);
+function linearizedSetOf(operations: Iterable<number>): LinearizedOperationSet {
+  const set = new LinearizedOperationSet(completeCount, pendingCount);
   for (const operation of operations) set.add(operation);
   return set;
 }
@@ -117,7 +117,7 @@ describe("the table of steps", () => {
     for (let state = 0; state < 3000; state++) steps.add(state, state % 7, state - 1);
     for (let state = 0; state < 3000; state++) {
       expect(steps.get(state, state % 7)).toBe(state - 1);
-      expect(steps.get(state, 7)).toBe(UNKNOWN_STEP);
+      expect(steps.get(state, 7)).toBe(TRANSITION_NOT_CACHED);
     }
   });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { linearize } from "../../linearizability/linearize.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
-import { registerObject } from "../../objects/register.ts";
+import { sequentialRegisterObject } from "../../objects/register.ts";
 import type { History } from "../../operations/history.ts";
 import { firstUnwrittenValueRead } from "../../operations/origins.ts";
 import type { Value } from "../../operations/value.ts";
@@ -24,7 +24,7 @@ const ofStore = (choose: Choose) =>
 test("a read is blamed for a value that nobody wrote only if the object could not have answered it", () => {
   let found = 0;
   for (const [object, call] of [
-    [registerObject(0), ofRegister],
+    [sequentialRegisterObject(0), ofRegister],
     [keyValueStore(), ofStore],
   ] as const) {
     for (let seed = 1; seed <= 200; seed++) {

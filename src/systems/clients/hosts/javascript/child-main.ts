@@ -23,10 +23,10 @@ import { SourceLocator } from "../../../nodes/hosts/javascript/source-locator.ts
 import {
   guardIo,
   silenceProcessOutput,
-  watchOtherIo,
+  watchUnguardedIo,
 } from "../../../nodes/hosts/javascript/world/refuse-io.ts";
 import { replaceRandomness } from "../../../nodes/hosts/javascript/world/replace-randomness.ts";
-import { replaceTime } from "../../../nodes/hosts/javascript/world/replace-time.ts";
+import { installVirtualTime } from "../../../nodes/hosts/javascript/world/replace-time.ts";
 import { replaceProperties } from "../../../nodes/hosts/javascript/world/world.ts";
 import type { ClientInput, ClientReplay, ClientStart } from "../client-host.ts";
 import { clientEnvironment } from "../environment.ts";
@@ -54,7 +54,7 @@ async function serve(): Promise<void> {
   replaceWorld();
   const context = await loadCode();
   catchProcessFailures((thrown, isRejection) => RunningClient.current?.fail(thrown, isRejection));
-  watchOtherIo(noteIo, ["HTTPCLIENTREQUEST"]);
+  watchUnguardedIo(noteIo, ["HTTPCLIENTREQUEST"]);
   /** By the JSON of their inputs, the oldest first. */
   const kept = new Map<string, RunningClient>();
   for (const line of readInputLines()) {
@@ -95,7 +95,7 @@ function replaceWorld(): void {
   process.env = clientEnvironment(setup.folder, setup.env);
   replaceProperties(os, { homedir: () => setup.folder });
   silenceProcessOutput();
-  replaceTime();
+  installVirtualTime();
   replaceRandomness(undefined);
   adaptGlobalsToClients();
   guardIo((attempt) => {

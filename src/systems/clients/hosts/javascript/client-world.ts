@@ -9,8 +9,8 @@ import { createRequire } from "node:module";
 import { CLOCK_START_MILLISECONDS } from "../../../nodes/hosts/epoch.ts";
 import { type Timer, VirtualClock } from "../../../nodes/hosts/javascript/world/clock.ts";
 import {
-  currentNodeWorld,
-  NodeWorld,
+  currentClockAndRandomness,
+  NodeClockAndRandomness,
   replaceProperties,
 } from "../../../nodes/hosts/javascript/world/world.ts";
 import { callingFile, isCalledBySdk } from "./callers.ts";
@@ -41,18 +41,18 @@ class ClientClock extends VirtualClock {
   override pass(): void {}
 }
 
-export class ClientWorld extends NodeWorld {
+export class ClientWorld extends NodeClockAndRandomness {
   override readonly clock = new ClientClock();
   override readonly origin = CLOCK_START_MILLISECONDS;
   /** The source of the SDK's ids. */
-  readonly ofSdk: NodeWorld;
+  readonly ofSdk: NodeClockAndRandomness;
   /** The last digits of each UUID that the SDK has drawn. Most are in headers that no service sees. */
   readonly idsOfSdk: string[] = [];
 
   constructor(client: number) {
     // The world in which shared packages load is that of node −1, and its numbers must not recur.
     super(client, 1);
-    this.ofSdk = new NodeWorld(client, 2);
+    this.ofSdk = new NodeClockAndRandomness(client, 2);
   }
 }
 
@@ -61,7 +61,7 @@ const timeoutsOfSignals = new WeakMap<AbortSignal, Timer>();
 /** The timer of a signal that `AbortSignal.timeout` has made. */
 export const timerOfSignal = (signal: AbortSignal): Timer | undefined => timeoutsOfSignals.get(signal);
 
-/** Call it after `replaceTime` and `replaceRandomness`, and before an SDK loads. */
+/** Call it after `installVirtualTime` and `replaceRandomness`, and before an SDK loads. */
 export function adaptGlobalsToClients(): void {
   const { random } = Math;
   // With any other backoff, the time of a retry would differ from history to history. A retry can be served at any later step anyway.
@@ -72,7 +72,7 @@ export function adaptGlobalsToClients(): void {
   const { timeout } = AbortSignal;
   const rememberingTimer = (delay: number): AbortSignal => {
     const signal = timeout(delay);
-    const { clock } = currentNodeWorld.world;
+    const { clock } = currentClockAndRandomness.world;
     const timer = clock instanceof ClientClock && delay > 0 ? [...clock.started].at(-1) : undefined;
     if (timer !== undefined) timeoutsOfSignals.set(signal, timer.unref());
     return signal;
@@ -85,16 +85,16 @@ const LAST_DIGITS = 12;
 
 function withSequenceOfSdk(draw: (...given: never[]) => unknown): (...given: never[]) => unknown {
   return (...given) => {
-    const { world } = currentNodeWorld;
+    const { world } = currentClockAndRandomness;
     if (!(world instanceof ClientWorld && isCalledBySdk())) return draw(...given);
-    currentNodeWorld.world = world.ofSdk;
+    currentClockAndRandomness.world = world.ofSdk;
     try {
       const drawn = draw(...given);
       const digits = typeof drawn === "string" ? drawn : Buffer.from(drawn as Uint8Array).toString("hex");
       world.idsOfSdk.push(digits.slice(-LAST_DIGITS));
       return drawn;
     } finally {
-      currentNodeWorld.world = world;
+      currentClockAndRandomness.world = world;
     }
   };
 }

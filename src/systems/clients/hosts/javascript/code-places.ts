@@ -3,7 +3,7 @@
 import { createHook, executionAsyncResource } from "node:async_hooks";
 import { pathToFileURL } from "node:url";
 import { ENGINE_NAMESPACE } from "../../../../modelling/model/bundling/engine-modules.ts";
-import { MappedScript } from "../../../../search/explore/calls/source-position.ts";
+import { SourceMappedScript } from "../../../../search/explore/calls/source-position.ts";
 import { harnessBundlePath } from "../../../nodes/hosts/javascript/setup.ts";
 import type { CodePlace } from "../client-host.ts";
 import { currentCallSites } from "./callers.ts";
@@ -16,7 +16,7 @@ const MAX_FRAMES = 100;
 export class CodePlaceTracker {
   readonly #setup: ClientProcessSetup;
   readonly #bundle: string;
-  readonly #script: MappedScript;
+  readonly #script: SourceMappedScript;
   readonly #places = new WeakMap<object, CodePlace | undefined>();
   readonly hook = createHook({
     init: (_id, _type, _trigger, task) => this.#places.set(task, this.current()),
@@ -25,7 +25,10 @@ export class CodePlaceTracker {
   constructor(setup: ClientProcessSetup) {
     this.#setup = setup;
     this.#bundle = harnessBundlePath(setup);
-    this.#script = new MappedScript(pathToFileURL(setup.code), pathToFileURL(`${this.#bundle}.map`).href);
+    this.#script = new SourceMappedScript(
+      pathToFileURL(setup.code),
+      pathToFileURL(`${this.#bundle}.map`).href,
+    );
   }
 
   current(): CodePlace | undefined {

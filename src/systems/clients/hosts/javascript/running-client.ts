@@ -7,7 +7,7 @@ import { hasSameJsonText } from "../../../../modelling/schema/plain/same.ts";
 import { drainMicrotasks } from "../../../nodes/hosts/javascript/graph/introspection.ts";
 import type { SourceLocator } from "../../../nodes/hosts/javascript/source-locator.ts";
 import { Timer } from "../../../nodes/hosts/javascript/world/clock.ts";
-import { currentNodeWorld } from "../../../nodes/hosts/javascript/world/world.ts";
+import { currentClockAndRandomness } from "../../../nodes/hosts/javascript/world/world.ts";
 import type {
   CallResult,
   ClientInput,
@@ -105,7 +105,7 @@ export class RunningClient {
     if (current === this) return;
     if (current !== undefined) current.#globals = globals.leave();
     globals.enter(this.#globals);
-    currentNodeWorld.world = this.#world;
+    currentClockAndRandomness.world = this.#world;
     process.env = this.#env;
     RunningClient.current = this;
   }

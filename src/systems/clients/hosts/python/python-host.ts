@@ -23,7 +23,7 @@ import {
   PYTHON_KIT,
   pathsOf,
 } from "../../../nodes/hosts/python/code-files.ts";
-import { installRequirements } from "../../../nodes/hosts/python/install.ts";
+import { installPipRequirements } from "../../../nodes/hosts/python/install.ts";
 import { DETERMINISTIC_PYTHON_ENV, PythonInterpreter } from "../../../nodes/hosts/python/interpreter.ts";
 import { type ClientCodeOptions, ClientHost } from "../client-host.ts";
 import { clientEnvironment } from "../environment.ts";
@@ -62,7 +62,7 @@ function build(options: ClientCodeOptions): BuiltProgram {
   const home = join(folder, "home");
   mkdirSync(home);
   const interpreter = new PythonInterpreter(dirname(code));
-  const installations = packages === undefined ? [] : [installRequirements(interpreter, packages)];
+  const installations = packages === undefined ? [] : [installPipRequirements(interpreter, packages)];
   const textsOf = (files: readonly string[]): ClientLoadPlan["texts"] =>
     Object.fromEntries(
       files.map((file) => [file, Buffer.from(replaced[file] ?? readFileSync(file)).toString("base64")]),

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, relative, resolve } from "node:path";
 import { HostError } from "../host.ts";
-import { findLinkerLibraries, isLibrary } from "../process/executables.ts";
+import { findLinkerLibraries, isNativeLibraryPath } from "../process/executables.ts";
 
 const FILE_LISTS = [
   ...["GoFiles", "CgoFiles", "CFiles", "CXXFiles", "HFiles", "SFiles", "EmbedFiles"],
@@ -47,7 +47,7 @@ export const MUCHADO_GO_MODULE = "muchado/node";
 export const goFilesOf = (one: GoPackage): string[] =>
   FILE_LISTS.flatMap((list) => one[list] ?? []).map((file) => join(one.Dir, file));
 
-export const usesC = (one: GoPackage): boolean =>
+export const usesCgoOrSwig = (one: GoPackage): boolean =>
   [one.CgoFiles, one.SwigFiles, one.SwigCXXFiles].some((files) => files !== undefined);
 
 /** Whether it is the user's own code, and not a downloaded module. */
@@ -60,7 +60,7 @@ export function isUserGoPackage({ Module: module }: GoPackage): boolean {
 export function cgoLibrariesOf({ CgoLDFLAGS: flags = [], Dir: folder }: GoPackage): string[] {
   const after = (option: string): string[] =>
     flags.flatMap((flag, i) => (flag.startsWith(option) ? [flag.slice(2) || (flags[i + 1] ?? "")] : []));
-  const paths = flags.filter(isLibrary).map((path) => resolve(folder, path));
+  const paths = flags.filter(isNativeLibraryPath).map((path) => resolve(folder, path));
   const folders = after("-L").map((path) => resolve(folder, path));
   const names = after("-l").map((name) => name.replace(/^:/, ""));
   return [...paths.filter(existsSync), ...findLinkerLibraries(folders, names)];
@@ -74,7 +74,7 @@ export function watchedFilesOf(one: GoPackage, root: string): string[] {
 }
 
 /** Go builds the copies in `vendor` without a look at the folders that they were made of. @throws HostError if one differs */
-export function refuseStaleVendor(packages: readonly GoPackage[], root: string): void {
+export function refuseStaleVendoredPackages(packages: readonly GoPackage[], root: string): void {
   for (const one of packages) {
     const original = originalOf(one, root);
     if (original === undefined) continue;

@@ -29,8 +29,8 @@ import {
   type GoPackage,
   goFilesOf,
   isUserGoPackage,
-  refuseStaleVendor,
-  usesC,
+  refuseStaleVendoredPackages,
+  usesCgoOrSwig,
   watchedFilesOf,
 } from "./go-packages.ts";
 import { GOROUTINES_TAG, patchedGoRuntimeFiles } from "./go-runtime.ts";
@@ -101,7 +101,7 @@ function buildExecutable(options: GoProgramOptions): BuiltProgram {
   const folder = requireFolderPath(options.folder);
   const go = new GoTool(folder, { flags, tags: goroutines ? [GOROUTINES_TAG] : [] });
   const packages = go.packages();
-  refuseStaleVendor(packages, go.moduleFolder);
+  refuseStaleVendoredPackages(packages, go.moduleFolder);
   const editable = packages.filter(isUserGoPackage);
   const libraries = packages.flatMap(cgoLibrariesOf);
   const replaced = [...textsAfterReplacements(editable.flatMap(goFilesOf), replace)];
@@ -133,7 +133,7 @@ function buildExecutable(options: GoProgramOptions): BuiltProgram {
       assumptionText("go-dump"),
       assumptionText("go-build"),
       assumptionText("go-json"),
-      ...(packages.some(usesC) ? [assumptionText("go-c-memory")] : []),
+      ...(packages.some(usesCgoOrSwig) ? [assumptionText("go-c-memory")] : []),
       ...(changesOtherCode ? [assumptionText("go-included-files")] : []),
       ...go.lostReplacements(packages).map((module) => assumptionText("go-lost-replace", { module })),
       ...assumptions,
@@ -147,8 +147,10 @@ function build(go: GoTool, packages: readonly GoPackage[], texts: ReadonlyMap<st
   try {
     const made = join(scratch, "harness");
     const latest = `go-${digestOfBuildInputs(go.folder, [], [go.folder, [...texts], ...go.flags])}.txt`;
-    const unsure = packages.filter((one) => isUserGoPackage(one) && (usesC(one) || one.SFiles !== undefined));
-    const mustLink = unsure.length > 0 || packages.some(usesC);
+    const unsure = packages.filter(
+      (one) => isUserGoPackage(one) && (usesCgoOrSwig(one) || one.SFiles !== undefined),
+    );
+    const mustLink = unsure.length > 0 || packages.some(usesCgoOrSwig);
     // Go does not link again if it finds its output up to date.
     if (!mustLink) restore(latest, made);
     const overlay = writeGoBuildOverlay([...texts, ...unsure.map(freshFileOf)], scratch);

@@ -23,7 +23,7 @@ export const ENV_WITHOUT_GIT_HOOK: NodeJS.ProcessEnv = {
  * Makes an empty folder a clone without files, which borrows the objects of the work tree's repository. A link to that repository
  * would let a plugin install hooks there that name the copy.
  */
-export function cloneHistory(workTree: string, folder: string): void {
+export function cloneGitHistory(workTree: string, folder: string): void {
   const git = (...words: string[]) =>
     runTool({ command: ["git", ...words], folder, env: ENV_WITHOUT_GIT_HOOK });
   try {

@@ -7,7 +7,7 @@ import { isEditorOrOsJunkFile } from "../../../../base/toolchain/source-digest.t
 import { HostError } from "../host.ts";
 import { digestOfBuildInputs, runTool } from "../process/toolchain.ts";
 import { cacheClassPathEntry, filesBelow } from "./class-path.ts";
-import { cloneHistory, ENV_WITHOUT_GIT_HOOK, workTreeOf } from "./git-history.ts";
+import { cloneGitHistory, ENV_WITHOUT_GIT_HOOK, workTreeOf } from "./git-history.ts";
 import type { Jdk } from "./jdk.ts";
 
 const LIST_CLASS_PATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
@@ -73,7 +73,7 @@ export class MavenProject {
     const original = workTree ?? top;
     const copyOf = (path: string): string => join(scratch, relative(original, path));
     try {
-      if (workTree !== undefined) cloneHistory(workTree, scratch);
+      if (workTree !== undefined) cloneGitHistory(workTree, scratch);
       for (const file of this.#files) {
         cpSync(file, copyOf(file), { dereference: true });
         if (texts.has(file)) writeFileSync(copyOf(file), texts.get(file)!);

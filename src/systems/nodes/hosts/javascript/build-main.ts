@@ -1,4 +1,4 @@
-/** The process that bundles a harness into its folder, loads it once, and prints a {@link BuildOutput}. */
+/** The process that bundles a harness into its folder, loads it once, and prints a {@link HarnessBuildResult}. */
 
 import { createHash } from "node:crypto";
 import { statSync, writeSync } from "node:fs";
@@ -12,13 +12,18 @@ import { HostError } from "../host.ts";
 import { digestOfBuildInputs } from "../process/toolchain.ts";
 import { insertIntrospection } from "./graph/insert-introspection.ts";
 import { loadHarness } from "./load-harness.ts";
-import { type BuildOutput, HARNESS_BUNDLE_ID, harnessBundlePath, type ProcessSetup } from "./setup.ts";
+import {
+  HARNESS_BUNDLE_ID,
+  type HarnessBuildResult,
+  type HarnessProcessSetup,
+  harnessBundlePath,
+} from "./setup.ts";
 
 /** The real function is saved here, because loading the harness replaces it. */
 const write = writeSync;
-const setup = JSON.parse(process.argv[2]!) as ProcessSetup;
+const setup = JSON.parse(process.argv[2]!) as HarnessProcessSetup;
 
-async function build(): Promise<BuildOutput> {
+async function build(): Promise<HarnessBuildResult> {
   const sought = new Set<string>();
   await writeBundle(sought);
   const { harness, modules } = await loadHarness(setup);
@@ -71,7 +76,7 @@ function versionOf(folder: string): string {
   return manifest === undefined ? "" : `${manifest.name}@${manifest.version}`;
 }
 
-function explain(error: unknown): BuildOutput {
+function explain(error: unknown): HarnessBuildResult {
   if (error instanceof WriteError) return { unwritten: error.failure };
   const problem = error instanceof HostError ? error.message : explainBundleError(setup.harness, error);
   if (problem === undefined) throw error;

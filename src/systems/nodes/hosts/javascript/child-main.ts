@@ -13,17 +13,17 @@ import { NodeStateDumper } from "./graph/dumps.ts";
 import { ModuleMutationDetector } from "./graph/module-objects.ts";
 import { PerNodeModuleState } from "./graph/module-state.ts";
 import { loadHarness } from "./load-harness.ts";
-import type { StartInput } from "./node-env.ts";
-import { type NodeProblem, type ProcessContext, RunningNode } from "./running-node.ts";
-import type { DescribeRequest, ProcessSetup } from "./setup.ts";
+import type { NodeStartInput } from "./node-env.ts";
+import { type HarnessProcessContext, type NodeFailureOrHarnessError, RunningNode } from "./running-node.ts";
+import type { HarnessProcessSetup, NodeDescriptionRequest } from "./setup.ts";
 import { SourceLocator } from "./source-locator.ts";
 import { WireCodec } from "./wire.ts";
-import { watchOtherIo } from "./world/refuse-io.ts";
+import { watchUnguardedIo } from "./world/refuse-io.ts";
 
 /** The number of replays in which all asynchronous work is watched for real I/O, which nearly always shows in the first ones. */
 const WATCHED_REPLAYS = 50;
 
-const setup = JSON.parse(process.argv[2]!) as ProcessSetup;
+const setup = JSON.parse(process.argv[2]!) as HarnessProcessSetup;
 const places = new SourceLocator(setup);
 
 async function serve(): Promise<void> {
@@ -40,7 +40,7 @@ async function serve(): Promise<void> {
     moduleObjects: new ModuleMutationDetector(["node", harness]),
   };
   catchProcessFailures((thrown) => RunningNode.latest?.fail(thrown));
-  const endWatch = watchOtherIo(noteIo);
+  const endWatch = watchUnguardedIo(noteIo);
   let replays = 0;
   let last = "";
   for (const line of readInputLines()) {
@@ -58,11 +58,12 @@ async function serve(): Promise<void> {
 async function replay(
   line: string,
   done: string | undefined,
-  shared: ProcessContext,
-): Promise<Outcome | NodeProblem> {
-  const inputs: (Input | DescribeRequest)[] =
+  shared: HarnessProcessContext,
+): Promise<Outcome | NodeFailureOrHarnessError> {
+  const inputs: (Input | NodeDescriptionRequest)[] =
     done === undefined ? JSON.parse(line).inputs : JSON.parse(`[${line.slice(done.length - 1, -1)}`);
-  const node = done === undefined ? new RunningNode(inputs[0] as StartInput, shared) : RunningNode.latest!;
+  const node =
+    done === undefined ? new RunningNode(inputs[0] as NodeStartInput, shared) : RunningNode.latest!;
   for (const input of inputs) {
     if (node.trouble !== undefined) break;
     if (input.kind === "describe") return { effects: [], observed: {}, dump: node.describe(input.part) };

@@ -4,21 +4,21 @@ import { readFileSync } from "node:fs";
 import type { AnyNode } from "acorn";
 import { loadParser, parseJavaScript } from "../../../../base/javascript/parse.ts";
 import { childrenOf } from "../../../../base/javascript/syntax-tree.ts";
-import { harnessBundlePath, type ProcessSetup } from "./setup.ts";
+import { type HarnessProcessSetup, harnessBundlePath } from "./setup.ts";
 import type { SourceLocator } from "./source-locator.ts";
 
 // The process guards all I/O once the harness is loaded, so the parser has to be loaded first.
 loadParser();
 
 export class ExceptionBlamer {
-  readonly #setup: ProcessSetup;
+  readonly #setup: HarnessProcessSetup;
   readonly #places: SourceLocator;
   readonly #hasPackages: boolean;
   #program: AnyNode | undefined;
   #lines: string[] = [];
 
   /** @param hasPackages whether the harness loads code that is not in its bundle */
-  constructor(setup: ProcessSetup, places: SourceLocator, hasPackages: boolean) {
+  constructor(setup: HarnessProcessSetup, places: SourceLocator, hasPackages: boolean) {
     this.#setup = setup;
     this.#places = places;
     this.#hasPackages = hasPackages;

@@ -18,11 +18,11 @@ import { type Host, HostError, type Input, type Outcome } from "../host.ts";
 import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
 import {
-  type BuildOutput,
-  type DescribeRequest,
-  HIDDEN_DUMP_PREFIX,
+  type HarnessBuildResult,
+  type HarnessProcessSetup,
   harnessBundlePath,
-  type ProcessSetup,
+  type NodeDescriptionRequest,
+  UNREADABLE_STATE_DUMP_PREFIX,
 } from "./setup.ts";
 
 /** The options of `javascript`. */
@@ -74,16 +74,16 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
     endProcess: () => host.endProcess(),
     succeedsAlone: (inputs) => host.succeedsAlone(inputs),
     describe(inputs, part = "dump") {
-      const asked: DescribeRequest = { kind: "describe", part };
+      const asked: NodeDescriptionRequest = { kind: "describe", part };
       const outcome = runOn(host, [...inputs, asked as never]);
       return "dump" in outcome ? outcome.dump : undefined;
     },
     run(inputs) {
       const outcome = runOn(host, inputs);
-      if (!("dump" in outcome) || !outcome.dump?.startsWith(HIDDEN_DUMP_PREFIX)) return outcome;
+      if (!("dump" in outcome) || !outcome.dump?.startsWith(UNREADABLE_STATE_DUMP_PREFIX)) return outcome;
       const { dump, ...rest } = outcome;
       if (Atomics.exchange(built.hasTold, 0, 1) === 0)
-        writeSync(2, noteOf(dump.slice(HIDDEN_DUMP_PREFIX.length)));
+        writeSync(2, noteOf(dump.slice(UNREADABLE_STATE_DUMP_PREFIX.length)));
       return rest;
     },
   };
@@ -122,7 +122,7 @@ function harnessFolder(): string {
   return mkdtempSync(join(parent, "harness-"));
 }
 
-function build(setup: ProcessSetup): BuiltHarness {
+function build(setup: HarnessProcessSetup): BuiltHarness {
   const builder = fileURLToPath(new URL("./build-main.js", import.meta.url));
   const printed = runTool({
     command: [process.execPath, builder, JSON.stringify(setup)],
@@ -133,7 +133,7 @@ function build(setup: ProcessSetup): BuiltHarness {
     throw new HostError(
       `${basename(setup.harness)} does not finish loading; it must neither exit nor await a timer`,
     );
-  const building: BuildOutput = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
+  const building: HarnessBuildResult = JSON.parse(printed.slice(printed.lastIndexOf("\n")));
   if ("problem" in building) throw new HostError(building.problem);
   if ("unwritten" in building) throw new WriteError(building.unwritten);
   const { hasDump, formerDigest, ...code } = building;

@@ -10,12 +10,12 @@ import { drainMicrotasks, installIntrospection, loadedModules, noteExports } fro
 import { trackHiddenReferences } from "./graph/notes.ts";
 import { asHarness, type Harness } from "./harness.ts";
 import { harnessRelativePath, type InstrumentationSetup, instrumentFile } from "./reveal-file.ts";
-import { harnessBundlePath, type ProcessSetup } from "./setup.ts";
+import { type HarnessProcessSetup, harnessBundlePath } from "./setup.ts";
 import { SourceLocator } from "./source-locator.ts";
 import { guardIo, type IoAttemptCallback, silenceProcessOutput } from "./world/refuse-io.ts";
 import { replaceRandomness } from "./world/replace-randomness.ts";
-import { replaceTime } from "./world/replace-time.ts";
-import { currentNodeWorld } from "./world/world.ts";
+import { installVirtualTime } from "./world/replace-time.ts";
+import { currentClockAndRandomness } from "./world/world.ts";
 
 export interface LoadedHarness {
   readonly harness: Harness<unknown>;
@@ -27,7 +27,10 @@ export interface LoadedHarness {
  * @param onIo is absent in the process that builds the harness, which runs no node
  * @throws HostError
  */
-export async function loadHarness(setup: ProcessSetup, onIo?: IoAttemptCallback): Promise<LoadedHarness> {
+export async function loadHarness(
+  setup: HarnessProcessSetup,
+  onIo?: IoAttemptCallback,
+): Promise<LoadedHarness> {
   const revealed = { harness: setup.harness, folder: setup.folder, mayWrite: onIo === undefined };
   const urls =
     readFileSync(harnessBundlePath(setup), "utf8").match(/(?<=")file:[^"]+\/node_modules\/[^"]+/g) ?? [];
@@ -41,7 +44,7 @@ export async function loadHarness(setup: ProcessSetup, onIo?: IoAttemptCallback)
   if (imported.length > 0) loadedModules.beforeImport();
   const required = revealRequired(revealed);
   noteRequiredData(revealed);
-  replaceTime();
+  installVirtualTime();
   replaceRandomness(setup.random);
   if (onIo !== undefined) guardIo(onIo);
   syncBuiltinESMExports();
@@ -71,7 +74,7 @@ const MAX_IMMEDIATES = 1000;
  * such as Bluebird's sets no further immediate while one is pending.
  */
 async function finishLoading(): Promise<void> {
-  const { clock } = currentNodeWorld.world;
+  const { clock } = currentClockAndRandomness.world;
   await drainMicrotasks();
   for (let left = MAX_IMMEDIATES; left > 0 && clock.immediates.length > 0; left--) {
     clock.fire(clock.immediates[0]!);

@@ -9,7 +9,7 @@ import type { Env, Harness } from "./harness.ts";
 import { Unsendable, type WireCodec } from "./wire.ts";
 import type { VirtualClock } from "./world/clock.ts";
 
-export type StartInput = Extract<Input, { kind: "start" }>;
+export type NodeStartInput = Extract<Input, { kind: "start" }>;
 
 export interface NodeContext {
   readonly harness: Harness<unknown>;
@@ -72,7 +72,7 @@ export class NodeEnv {
   #calls = 0;
   #hasWrittenUnsynced = false;
 
-  constructor({ node, nodes, stored, settings }: StartInput, around: NodeContext) {
+  constructor({ node, nodes, stored, settings }: NodeStartInput, around: NodeContext) {
     this.#around = around;
     this.#stored = Object.assign(Object.create(null), stored);
     this.#earlierStarts = nodeStartCountIn(stored);

@@ -4,9 +4,9 @@ import { createHash } from "node:crypto";
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, relative } from "node:path";
 import { insertIntrospection } from "./graph/insert-introspection.ts";
-import type { ProcessSetup } from "./setup.ts";
+import type { HarnessProcessSetup } from "./setup.ts";
 
-export interface InstrumentationSetup extends Pick<ProcessSetup, "harness" | "folder"> {
+export interface InstrumentationSetup extends Pick<HarnessProcessSetup, "harness" | "folder"> {
   /** Only the process that builds the harness has the folder to itself. */
   readonly mayWrite: boolean;
 }

@@ -9,14 +9,14 @@ import { drainMicrotasks, stripIntrospectionCode } from "./graph/introspection.t
 import type { ModuleMutationDetector } from "./graph/module-objects.ts";
 import type { PerNodeModuleState } from "./graph/module-state.ts";
 import type { Harness } from "./harness.ts";
-import { NodeEnv, nodeStartCountIn, type StartInput } from "./node-env.ts";
-import { type DescribeRequest, HIDDEN_DUMP_PREFIX } from "./setup.ts";
+import { NodeEnv, type NodeStartInput, nodeStartCountIn } from "./node-env.ts";
+import { type NodeDescriptionRequest, UNREADABLE_STATE_DUMP_PREFIX } from "./setup.ts";
 import type { SourceLocator } from "./source-locator.ts";
 import { Unsendable, type WireCodec } from "./wire.ts";
-import { currentNodeWorld, NodeWorld } from "./world/world.ts";
+import { currentClockAndRandomness, NodeClockAndRandomness } from "./world/world.ts";
 
 /** What the nodes of a process share. */
-export interface ProcessContext {
+export interface HarnessProcessContext {
   readonly harness: Harness<unknown>;
   readonly wire: WireCodec;
   readonly places: SourceLocator;
@@ -27,7 +27,7 @@ export interface ProcessContext {
 }
 
 /** A failure of the node, or a mistake of the harness. */
-export type NodeProblem = ({ readonly failure: string } | { readonly error: string }) & {
+export type NodeFailureOrHarnessError = ({ readonly failure: string } | { readonly error: string }) & {
   readonly exits?: boolean;
 };
 
@@ -39,9 +39,9 @@ export class RunningNode {
   static latest: RunningNode | undefined;
 
   /** The first thing that went wrong. The node takes no input after it. */
-  trouble: NodeProblem | undefined;
-  readonly #shared: ProcessContext;
-  readonly #world: NodeWorld;
+  trouble: NodeFailureOrHarnessError | undefined;
+  readonly #shared: HarnessProcessContext;
+  readonly #world: NodeClockAndRandomness;
   readonly #env: NodeEnv;
   #node: unknown;
   #observed: unknown;
@@ -49,10 +49,13 @@ export class RunningNode {
   #effects: Effect[] = [];
   #points = new FailPoints();
 
-  constructor(start: StartInput, shared: ProcessContext) {
+  constructor(start: NodeStartInput, shared: HarnessProcessContext) {
     this.#shared = shared;
     shared.modules.restore();
-    this.#world = currentNodeWorld.world = new NodeWorld(start.node, nodeStartCountIn(start.stored));
+    this.#world = currentClockAndRandomness.world = new NodeClockAndRandomness(
+      start.node,
+      nodeStartCountIn(start.stored),
+    );
     const emit = (effect: Effect): void => {
       if (RunningNode.latest === this) this.#effects.push(effect);
       else
@@ -96,7 +99,7 @@ export class RunningNode {
   }
 
   /** What the last call did. */
-  async outcome(): Promise<Outcome | NodeProblem> {
+  async outcome(): Promise<Outcome | NodeFailureOrHarnessError> {
     // The process exits if an immediate is left: a scheduler such as Bluebird's would wait for it in all later nodes.
     if (this.trouble !== undefined)
       return { ...this.trouble, exits: this.#world.clock.immediates.length > 0 };
@@ -115,7 +118,7 @@ export class RunningNode {
         effects: this.#effects,
         observed: this.#observed as object,
         ...(dump !== undefined && {
-          dump: typeof dump === "string" ? dump : HIDDEN_DUMP_PREFIX + dump.message,
+          dump: typeof dump === "string" ? dump : UNREADABLE_STATE_DUMP_PREFIX + dump.message,
         }),
         ...(wire.lost.size > 0 && { lost: [...wire.lost] }),
         ...this.#points.listed,
@@ -124,7 +127,7 @@ export class RunningNode {
   }
 
   /** Its state as lines of `path = value`: what its dump covers, or all of it. */
-  describe(part: DescribeRequest["part"]): string {
+  describe(part: NodeDescriptionRequest["part"]): string {
     const { harness, dumps } = this.#shared;
     const [roots, given] = this.#graph(harness.dump ? part : "node");
     // `env` is left out, because the host adds it to every dump, so no harness could forget it.
@@ -132,7 +135,7 @@ export class RunningNode {
   }
 
   /** The roots of its state, and the names of the objects that are not to be walked. */
-  #graph(part: DescribeRequest["part"]): [roots: object, given: ReadonlyMap<unknown, string>] {
+  #graph(part: NodeDescriptionRequest["part"]): [roots: object, given: ReadonlyMap<unknown, string>] {
     const { modules } = this.#shared;
     const graph =
       part === "dump"
@@ -161,7 +164,7 @@ export class RunningNode {
     throw new Error(problem);
   }
 
-  #handle(input: Exclude<Input, StartInput>): unknown {
+  #handle(input: Exclude<Input, NodeStartInput>): unknown {
     const { harness, wire } = this.#shared;
     const node = this.#node;
     const { env } = this.#env;

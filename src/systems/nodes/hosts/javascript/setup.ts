@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { WriteFailure } from "../../../../base/write-error.ts";
 
 /** The argument of each process. */
-export interface ProcessSetup {
+export interface HarnessProcessSetup {
   /** The path of the harness. */
   readonly harness: string;
   /** A temporary folder with its bundle, and with the files of packages as `insert-introspection.ts` has rewritten them. */
@@ -14,14 +14,14 @@ export interface ProcessSetup {
 }
 
 /** Its source map is beside it. */
-export const harnessBundlePath = ({ folder }: Pick<ProcessSetup, "folder">): string =>
+export const harnessBundlePath = ({ folder }: Pick<HarnessProcessSetup, "folder">): string =>
   join(folder, "harness.mjs");
 
 /** The id of the bundle among the files that `insert-introspection.ts` rewrites. */
 export const HARNESS_BUNDLE_ID = "harness";
 
 /** What the process that builds a harness prints. */
-export type BuildOutput =
+export type HarnessBuildResult =
   | { readonly problem: string }
   | { readonly unwritten: WriteFailure }
   | {
@@ -35,10 +35,10 @@ export type BuildOutput =
     };
 
 /** Asks a child, as the last of a line's inputs, to reply with a description in place of the dump. */
-export interface DescribeRequest {
+export interface NodeDescriptionRequest {
   readonly kind: "describe";
   readonly part: "dump" | "node";
 }
 
 /** A dump that begins like this is none: the rest says what hides the state. */
-export const HIDDEN_DUMP_PREFIX = "hidden: ";
+export const UNREADABLE_STATE_DUMP_PREFIX = "hidden: ";

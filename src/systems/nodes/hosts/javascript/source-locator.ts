@@ -5,8 +5,8 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import { ENGINE_NAMESPACE } from "../../../../modelling/model/bundling/engine-modules.ts";
 import { isEngineFile } from "../../../../modelling/model/stack.ts";
 import { thrownText } from "../../../../modelling/model/thrown.ts";
-import { MappedScript } from "../../../../search/explore/calls/source-position.ts";
-import { harnessBundlePath, type ProcessSetup } from "./setup.ts";
+import { SourceMappedScript } from "../../../../search/explore/calls/source-position.ts";
+import { type HarnessProcessSetup, harnessBundlePath } from "./setup.ts";
 
 /** Lines and columns count from 0. */
 export interface ScriptPosition {
@@ -19,13 +19,13 @@ export interface ScriptPosition {
 const FRAME = /^\s+at (?:.*? \(|async )?(.+):(\d+):(\d+)\)?$/gm;
 
 export class SourceLocator {
-  readonly #setup: Pick<ProcessSetup, "harness" | "folder">;
-  readonly #bundle: MappedScript;
+  readonly #setup: Pick<HarnessProcessSetup, "harness" | "folder">;
+  readonly #bundle: SourceMappedScript;
 
-  constructor(setup: Pick<ProcessSetup, "harness" | "folder">) {
+  constructor(setup: Pick<HarnessProcessSetup, "harness" | "folder">) {
     this.#setup = setup;
     // The map names the sources as if the bundle stood beside the harness.
-    this.#bundle = new MappedScript(
+    this.#bundle = new SourceMappedScript(
       pathToFileURL(setup.harness),
       pathToFileURL(`${harnessBundlePath(setup)}.map`).href,
     );

@@ -4,7 +4,7 @@ import { statSync } from "node:fs";
 import { win32 } from "node:path";
 import { HostError } from "../host.ts";
 
-export interface CommandCall {
+export interface CommandInvocation {
   readonly command: readonly string[];
   readonly folder: string;
   /** Added to Muchado's own environment. */
@@ -31,7 +31,7 @@ const THIS_MACHINE: CommandPlatform = {
  * no `%name%` within the value of a variable. `/v:off` does the same for `!name!`, and quotes protect all other signs.
  * @throws HostError for an argument with a line break, which `cmd.exe` cannot pass on
  */
-export function wrapBatchFileInShell(call: CommandCall, machine = THIS_MACHINE): CommandCall {
+export function wrapBatchFileInShell(call: CommandInvocation, machine = THIS_MACHINE): CommandInvocation {
   const [program, ...words] = call.command;
   const batchFile = machine.platform === "win32" ? batchFileOf(program!, call.folder, machine) : undefined;
   if (batchFile === undefined) return call;

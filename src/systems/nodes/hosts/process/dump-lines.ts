@@ -5,7 +5,7 @@ const OPENS = "([{";
 const CLOSES = ")]}";
 
 /** Lines of `path = value`; `undefined` if the dump has no parts, as a digest has none. */
-export function linesOfDump(dump: string): string | undefined {
+export function dumpAsPathValueLines(dump: string): string | undefined {
   if (!/[([{]/.test(dump)) return undefined;
   const tokens = (dump.match(TOKEN) ?? []).reverse();
   const lines: string[] = [];

@@ -31,12 +31,12 @@ const LIBRARY_FILES = ["lib*.a", "lib*.so", "lib*.dylib", "*.lib"];
 export function findLinkerLibraries(folders: readonly string[], names: readonly string[]): string[] {
   const files = names.flatMap((name) => [name, ...LIBRARY_FILES.map((file) => file.replace("*", name))]);
   const paths = folders.flatMap((folder) => files.map((file) => join(folder, file)));
-  return paths.filter((path) => isLibrary(path) && existsSync(path));
+  return paths.filter((path) => isNativeLibraryPath(path) && existsSync(path));
 }
 
 export function allLinkerLibrariesIn(folder: string): string[] {
   const names = statSync(folder, { throwIfNoEntry: false })?.isDirectory() ? readdirSync(folder) : [];
-  return findLinkerLibraries([folder], names.filter(isLibrary));
+  return findLinkerLibraries([folder], names.filter(isNativeLibraryPath));
 }
 
-export const isLibrary = (path: string): boolean => /\.(a|o|obj|so|dylib|lib)$/.test(path);
+export const isNativeLibraryPath = (path: string): boolean => /\.(a|o|obj|so|dylib|lib)$/.test(path);

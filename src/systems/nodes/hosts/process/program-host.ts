@@ -12,7 +12,7 @@ import { RunningProgram } from "../../../../base/toolchain/processes/running-pro
 import { executableDigestsByCode } from "../../../../modelling/model/foreign-code.ts";
 import { jsonParsingLosses, parseJsonExactly, printJsonExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
-import { linesOfDump } from "./dump-lines.ts";
+import { dumpAsPathValueLines } from "./dump-lines.ts";
 import { failureCauseInStderr, stderrTail } from "./last-words.ts";
 
 /** A program that is ready to run. */
@@ -90,7 +90,7 @@ export class ChildProcessHost implements Host {
   describe(inputs: readonly Input[], part: "dump" | "node" = "dump"): string | undefined {
     const outcome = this.run(inputs);
     if ("failure" in outcome || outcome.dump === undefined) return undefined;
-    if (!this.#describes) return linesOfDump(outcome.dump);
+    if (!this.#describes) return dumpAsPathValueLines(outcome.dump);
     const heard = this.#ask(printJsonExactly({ describe: part, inputs }), this.#callSeconds);
     const { description } = (typeof heard === "string" && objectIn(heard)) || {};
     if (typeof description === "string") return description;

@@ -14,14 +14,14 @@ import {
 import { join, relative, sep } from "node:path";
 import { getEnvironmentData, setEnvironmentData } from "node:worker_threads";
 import { isMainOrCommandThread } from "../../../../base/leading-thread.ts";
-import { removeGroupAndOtherWrite, trustedCacheSubfolder } from "../../../../base/toolchain/cache.ts";
+import { restrictWritesToOwner, trustedCacheSubfolder } from "../../../../base/toolchain/cache.ts";
 import {
   PROGRAM_NOT_FOUND_MESSAGE,
   runToolToCompletion,
 } from "../../../../base/toolchain/processes/run-to-end.ts";
 import { type Replacement, replaceExactlyOnce, sourcePathOf } from "../../../../base/toolchain/sources.ts";
 import { HostError } from "../host.ts";
-import { type CommandCall, wrapBatchFileInShell } from "./batch-file.ts";
+import { type CommandInvocation, wrapBatchFileInShell } from "./batch-file.ts";
 import { stderrTail } from "./last-words.ts";
 
 /** The path of a folder that a user has named. @throws HostError if there is none */
@@ -90,7 +90,7 @@ export function buildOnce(digest: string, build: (folder: string) => void): stri
   const own = mkdtempSync(`${kept}.`);
   try {
     build(own);
-    removeGroupAndOtherWrite(own);
+    restrictWritesToOwner(own);
     renameSync(own, kept);
   } catch (error) {
     if (!existsSync(kept)) throw error;
@@ -111,13 +111,13 @@ export function oncePerRun<Result extends object>(key: unknown, make: () => Resu
   return getEnvironmentData(name) as Result;
 }
 
-export interface ToolCall extends CommandCall {
+export interface BuildToolInvocation extends CommandInvocation {
   /** What to do if the tool is missing: "install Go from https://go.dev/dl". */
   readonly advice?: string;
 }
 
 /** Runs a tool to its end, and returns its stdout. @throws HostError if it is missing or fails */
-export function runTool({ advice = "install it, or add it to PATH", ...call }: ToolCall): string {
+export function runTool({ advice = "install it, or add it to PATH", ...call }: BuildToolInvocation): string {
   const { command, folder } = call;
   const started = wrapBatchFileInShell(call);
   const { how, isSuccess, stdout, stderr } = runToolToCompletion({

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { portableFilesDigest, readNormalizedFileBytes } from "../../../../base/toolchain/source-digest.ts";
 import { packageFolder } from "../../../../modelling/model/stack.ts";
 import type { PipInstallation } from "./install.ts";
-import { findInstalledFileCopies, refuseStaleCopy } from "./origins.ts";
+import { findInstalledFileCopies, refuseStaleInstalledCopy } from "./origins.ts";
 
 /** The folder with the package `muchado` and the scripts that launch it. */
 export const PYTHON_KIT = join(packageFolder, "harness", "python");
@@ -38,7 +38,7 @@ export function editableFilesOf(
 ): string[] {
   const copies = findInstalledFileCopies(code.filter((file) => isPython(file) && file.isInstalled));
   for (const copy of copies)
-    if (!installations.some(({ packages }) => copy.path.startsWith(packages))) refuseStaleCopy(copy);
+    if (!installations.some(({ packages }) => copy.path.startsWith(packages))) refuseStaleInstalledCopy(copy);
   return [
     ...pathsOf(code.filter(isOwn)),
     ...copies.map(({ original }) => original),

@@ -13,7 +13,7 @@ import { HostError } from "../host.ts";
 import { buildOnce, cachedBuildFolder, digestOfBuildInputs } from "../process/toolchain.ts";
 import type { PythonInterpreter } from "./interpreter.ts";
 import { packageOriginsIn } from "./origins.ts";
-import { type PipRequirements, readRequirements } from "./requirements.ts";
+import { type PipRequirements, readPipRequirements } from "./requirements.ts";
 
 export interface PipInstallation {
   /** The folder with the packages. No later installation changes it. */
@@ -25,8 +25,8 @@ export interface PipInstallation {
 const PACKAGES = "site-packages";
 
 /** @throws HostError if pip fails */
-export function installRequirements(interpreter: PythonInterpreter, file: string): PipInstallation {
-  const requirements = readRequirements(file, interpreter.folder);
+export function installPipRequirements(interpreter: PythonInterpreter, file: string): PipInstallation {
+  const requirements = readPipRequirements(file, interpreter.folder);
   const { files, lines, archives, isOpen } = requirements;
   const name = `pip-${digestOfBuildInputs("", [], [lines, archives, interpreter.version])}.txt`;
   const known = isOpen ? undefined : readCached(name)?.toString();

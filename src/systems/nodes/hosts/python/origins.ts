@@ -27,7 +27,7 @@ export function packageOriginsIn(packages: string): PackageOrigin[] {
 }
 
 /** An installed file, and the file in the user's project that it was copied from. */
-export interface InstalledCopy {
+export interface InstalledFileCopy {
   readonly path: string;
   readonly original: string;
 }
@@ -35,7 +35,7 @@ export interface InstalledCopy {
 /** @param installed each with its path within its package, as in `raft/log.py` */
 export function findInstalledFileCopies(
   installed: readonly { readonly name: string; readonly path: string }[],
-): InstalledCopy[] {
+): InstalledFileCopy[] {
   const projects = new Map<string, Map<string, string>>();
   return installed.flatMap(({ name, path }) => {
     const packages = path.slice(0, -name.length);
@@ -46,7 +46,7 @@ export function findInstalledFileCopies(
 }
 
 /** @throws HostError if the original has been edited since it was copied */
-export function refuseStaleCopy({ path, original }: InstalledCopy): void {
+export function refuseStaleInstalledCopy({ path, original }: InstalledFileCopy): void {
   // The contents alone do not tell, since a build may rewrite a file, for instance to put in the version.
   const isEdited = statSync(original).ctimeMs > statSync(path).ctimeMs;
   if (isEdited && !readFileSync(original).equals(readFileSync(path)))

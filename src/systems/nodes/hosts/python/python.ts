@@ -31,7 +31,7 @@ import {
   PYTHON_KIT,
   pathsOf,
 } from "./code-files.ts";
-import { installRequirements } from "./install.ts";
+import { installPipRequirements } from "./install.ts";
 import { DETERMINISTIC_PYTHON_ENV, PythonInterpreter } from "./interpreter.ts";
 
 /** The options of `python`. Paths are relative to `folder`. */
@@ -102,7 +102,7 @@ function prepareHarness(options: PythonOptions): BuiltProgram {
   const interpreter = new PythonInterpreter(folder, options.interpreter);
   const required = requirements === undefined ? [] : [existing("file", requirements, folder)];
   const path = [dirname(main), ...sources.map((source) => existing("folder", source, folder))];
-  const installations = required.map((file) => installRequirements(interpreter, file));
+  const installations = required.map((file) => installPipRequirements(interpreter, file));
   const plan = { main, path, installed: installations.map(({ packages }) => packages) };
 
   const code = listCode(interpreter, plan);

@@ -27,7 +27,7 @@ const OPTION_VARIABLES = {
 };
 
 /** @param folder where pip runs */
-export function readRequirements(file: string, folder: string): PipRequirements {
+export function readPipRequirements(file: string, folder: string): PipRequirements {
   const files = new Set([file]);
   const lines: string[] = [];
   const archives: string[] = [];

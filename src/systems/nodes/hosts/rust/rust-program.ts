@@ -11,7 +11,7 @@ import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError } from "../host.ts";
-import { cacheExecutable, isLibrary } from "../process/executables.ts";
+import { cacheExecutable, isNativeLibraryPath } from "../process/executables.ts";
 import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
 import {
   digestOfBuildInputs,
@@ -172,7 +172,7 @@ const MAX_READ_BYTES = 2 ** 26;
 function digestOfFile(file: string): string {
   const status = statSync(file);
   if (status.isDirectory()) return digestOfBuildInputs(file, [], sourceFilesBelow(file));
-  return status.size > MAX_READ_BYTES || isLibrary(file)
+  return status.size > MAX_READ_BYTES || isNativeLibraryPath(file)
     ? `${status.size} ${status.ctimeMs}`
     : digestOfBuildInputs(dirname(file), [file], null);
 }
@@ -210,7 +210,7 @@ function missedByCargo(path: string): readonly string[] {
   const { packages, files, unwatched = {} } = readStamp(path);
   const builtAt = statSync(path).mtimeMs;
   const isMissed = ([file, digest]: Stamped): boolean =>
-    digest === CHANGED || isLibrary(file) || statSync(file).mtimeMs <= builtAt;
+    digest === CHANGED || isNativeLibraryPath(file) || statSync(file).mtimeMs <= builtAt;
   return [
     ...(files.filter(hasChanged).some(isMissed) ? packages : []),
     ...Object.keys(unwatched).filter((id) => unwatched[id]!.some(hasChanged)),

@@ -73,7 +73,7 @@ function namesIn(debug: DebugInfo): { readonly reachable: Set<string>; readonly 
   const types = new Set(debug.variables.map(({ type }) => type()));
   for (const type of types) {
     if (type.kind === "array") types.add(type.item);
-    else if (type.kind === "other" && type.target) types.add(structDefinition(debug, type.target()));
+    else if (type.kind === "other" && type.target) types.add(resolveDeclaredStruct(debug, type.target()));
     else if (type.kind === "struct") {
       add(ofStruct(type.name), type);
       for (const field of type.fields) types.add(field.type);
@@ -85,7 +85,7 @@ function namesIn(debug: DebugInfo): { readonly reachable: Set<string>; readonly 
 const definitions = new WeakMap<CType, CType>();
 
 /** The definition of a struct that a file only declares, if all files that have one agree. Any other type is itself. */
-export function structDefinition(debug: DebugInfo, type: CType): CType {
+export function resolveDeclaredStruct(debug: DebugInfo, type: CType): CType {
   if (type.kind !== "other" || type.declared === undefined) return type;
   if (!definitions.has(type)) {
     const structs = (debug.structs.get(type.declared) ?? []).map(({ struct }) => struct);

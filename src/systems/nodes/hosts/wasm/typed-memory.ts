@@ -4,7 +4,7 @@ import { createHash } from "node:crypto";
 import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { type CType, isCIntegerOrEnum } from "../../../compiled/debug/c-type.ts";
 import type { DebugInfo, DebugVariable } from "../../../compiled/debug/debug-info.ts";
-import { OmittedStateParts, structDefinition } from "./omissions.ts";
+import { OmittedStateParts, resolveDeclaredStruct } from "./omissions.ts";
 
 interface Part {
   readonly path: string;
@@ -17,7 +17,7 @@ interface Part {
 const HEADER_BYTES = 8;
 const MAX_SHOWN_BYTES = 256;
 
-export class TypedMemory {
+export class TypedWasmMemoryView {
   readonly #debug: DebugInfo | undefined;
   readonly #omissions: OmittedStateParts;
   readonly #roots: readonly Part[];
@@ -131,7 +131,7 @@ export class TypedMemory {
       if (isOmitted || !isPointer(type) || isStale(part, stale)) continue;
 
       const to = memory.getUint32(address, true);
-      const item = structDefinition(this.#debug!, type.target());
+      const item = resolveDeclaredStruct(this.#debug!, type.target());
       const room = sizes.get(to) ?? (ends.has(to) ? 0 : item.size);
       if (to === 0 || item.size === 0 || room < item.size) continue;
       const target = typeOfBlock(item, isPointer(item) ? bytesOfTable(memory, to, room) : room, isArray);

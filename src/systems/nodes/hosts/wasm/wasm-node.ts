@@ -6,13 +6,13 @@ import type { Observation } from "../../../../specifications/refine/observation.
 import { Halt } from "../../../compiled/trap.ts";
 import { INSTRUMENTATION_EXPORTS } from "../../../compiled/wasm/instrument.ts";
 import { HostError, type Input } from "../host.ts";
-import { linesOfDump } from "../process/dump-lines.ts";
+import { dumpAsPathValueLines } from "../process/dump-lines.ts";
 import { WasmCall, type WasmHostSideState, type WasmImportTable } from "./call.ts";
 import { HARNESS_IMPORTS } from "./harness-imports.ts";
 import { type HeapWatcher, type SandboxSnapshot, type WasmFunction, WasmSandbox } from "./sandbox.ts";
 import { StalePointers } from "./stale-pointers.ts";
 import { wasiImportNamed } from "./system-imports.ts";
-import { TypedMemory } from "./typed-memory.ts";
+import { TypedWasmMemoryView } from "./typed-memory.ts";
 import type { ValueHandles } from "./value-handles.ts";
 
 export interface WasmState extends WasmHostSideState {
@@ -50,7 +50,7 @@ export class WasmNode {
   readonly #rounds: number;
   readonly #omit: readonly string[];
   readonly #stale = new StalePointers();
-  #typed: TypedMemory | undefined;
+  #typed: TypedWasmMemoryView | undefined;
   #call!: WasmCall;
 
   /**
@@ -70,7 +70,7 @@ export class WasmNode {
     if (omit.length === 0) return;
     if (this.#sandbox.exports(FINGERPRINT))
       throw new HostError(`omit has no effect on ${FINGERPRINT}: use one of the two`);
-    this.#typed = new TypedMemory(this.#sandbox.debugInfo(), omit);
+    this.#typed = new TypedWasmMemoryView(this.#sandbox.debugInfo(), omit);
   }
 
   /** What a snapshot holds. */
@@ -146,8 +146,8 @@ export class WasmNode {
 
   /** What the dump covers, or all of the node, as lines of `path = value`.  @throws Trap if the node fails */
   describe(state: WasmState, part: "dump" | "node"): string | undefined {
-    if (part === "dump" && this.#sandbox.exports(FINGERPRINT)) return linesOfDump(this.dump(state));
-    this.#typed ??= new TypedMemory(this.#sandbox.debugInfo(), []);
+    if (part === "dump" && this.#sandbox.exports(FINGERPRINT)) return dumpAsPathValueLines(this.dump(state));
+    this.#typed ??= new TypedWasmMemoryView(this.#sandbox.debugInfo(), []);
     this.#begin(state);
     const lines = this.#typed.describe(this.#sandbox.memory, state.snapshot.changes, state.stale, {
       showsOmitted: part === "node",

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { parseJavaScript } from "../../../../base/javascript/parse.ts";
-import { capturesIn } from "../../hosts/javascript/graph/captures.ts";
+import { analyzeCapturedVariables } from "../../hosts/javascript/graph/captures.ts";
 
 /** The variables that the functions and classes in `body` capture. Those that are assigned end with "=". */
 function captured(body: string): string {
   const program = parseJavaScript(`let top; function outer(a, b) { ${body} }`);
-  const variables = [...capturesIn(program).byClosure.values()].flatMap((all) => [...all]);
+  const variables = [...analyzeCapturedVariables(program).byClosure.values()].flatMap((all) => [...all]);
   return [...new Set(variables.map(({ name, isAssigned }) => name + (isAssigned ? "=" : "")))]
     .sort()
     .join(" ");

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { assumptionText } from "../../../../base/explanations/assumptions.ts";
 import { runHostAndValidate } from "../../calls/checked-run.ts";
 import { HostError } from "../../hosts/host.ts";
-import { linesOfDump } from "../../hosts/process/dump-lines.ts";
+import { dumpAsPathValueLines } from "../../hosts/process/dump-lines.ts";
 import { failureCauseInStderr } from "../../hosts/process/last-words.ts";
 import { program } from "../../hosts/process/program.ts";
 import { testHost } from "../fixtures/host-suite.ts";
@@ -106,5 +106,5 @@ test.for([
   ["(True, {'n': 1})) 5", ["dump[0] = True", "dump[1].n = 1", "dump = 5"]],
   ["3f9a", undefined],
 ] as const)("the dump %s is described by its fields", ([dump, lines]) => {
-  expect(linesOfDump(dump)?.split("\n")).toEqual(lines);
+  expect(dumpAsPathValueLines(dump)?.split("\n")).toEqual(lines);
 });

@@ -2,7 +2,11 @@
 
 import type { AnyNode, Program } from "acorn";
 import { getOrCreate } from "../../../../../base/get-or-create.ts";
-import { closuresBetween, resolveNames, type Variable } from "../../../../../base/javascript/scopes.ts";
+import {
+  closuresCapturingReference,
+  resolveNames,
+  type Variable,
+} from "../../../../../base/javascript/scopes.ts";
 
 /** A declared name, `this`, `arguments` or `new.target`. */
 export interface CapturedVariable {
@@ -10,7 +14,7 @@ export interface CapturedVariable {
   readonly isAssigned: boolean;
 }
 
-export interface Captures {
+export interface CapturedVariableAnalysis {
   /** What each function or class uses of the scopes around it, without the file's top level. */
   readonly byClosure: ReadonlyMap<AnyNode, ReadonlySet<CapturedVariable>>;
   /** The variables of the top level that a function or class uses. */
@@ -18,13 +22,13 @@ export interface Captures {
 }
 
 /** The order of the variables is that of their first uses. Dumps, and so checkpoints, depend on it. */
-export function capturesIn(program: Program): Captures {
+export function analyzeCapturedVariables(program: Program): CapturedVariableAnalysis {
   const byClosure = new Map<AnyNode, Set<CapturedVariable>>();
   const topLevel = new Set<CapturedVariable>();
   const known = new Map<Variable, CapturedVariable>();
   for (const use of resolveNames(program).uses.values())
     for (const variable of use.candidates) {
-      const closures = closuresBetween(use, variable);
+      const closures = closuresCapturingReference(use, variable);
       if (closures.length === 0) continue;
       const captured = getOrCreate(known, variable, () => ({
         name: variable.name,

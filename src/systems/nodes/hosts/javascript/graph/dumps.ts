@@ -7,21 +7,21 @@
 
 import { hash } from "node:crypto";
 import { type ModuleObjectIds, PreexistingObjectNames } from "./constant-names.ts";
-import { GraphWalk, type GraphWalkContext, HiddenStateError } from "./graph-walk.ts";
+import { HiddenStateError, ObjectGraphWalk, type ObjectGraphWalkContext } from "./graph-walk.ts";
 import { setLongLivedKeyPredicate } from "./notes.ts";
-import { ObjectKindClassifier } from "./object-kinds.ts";
+import { PrototypeClassifier } from "./object-kinds.ts";
 
 /** The maker of dumps for one process. Construct it after the modules have loaded, and before any node exists. */
 export class NodeStateDumper {
   /** Whether the last dump has left a handler on a pending promise, whose rejection would then count as handled. */
   hasLeftHandler = false;
   readonly #constants: PreexistingObjectNames;
-  readonly #kinds: ObjectKindClassifier;
+  readonly #kinds: PrototypeClassifier;
   readonly #ofModules: ModuleObjectIds;
 
   constructor(ofModules: ModuleObjectIds) {
     this.#constants = new PreexistingObjectNames(ofModules);
-    this.#kinds = new ObjectKindClassifier(this.#constants);
+    this.#kinds = new PrototypeClassifier(this.#constants);
     this.#ofModules = ofModules;
     setLongLivedKeyPredicate(
       (key) => typeof key === "symbol" || ofModules.has(key) || this.#constants.nameOf(key) !== undefined,
@@ -31,7 +31,7 @@ export class NodeStateDumper {
   /** All that `roots` lead to and that can be read, as lines of `path = value`. */
   describe(roots: object, given: ReadonlyMap<unknown, string>): string {
     const lines: string[] = [];
-    new GraphWalk(
+    new ObjectGraphWalk(
       this.#knowledge(given, () => []),
       lines,
     ).textOf(roots);
@@ -39,9 +39,9 @@ export class NodeStateDumper {
   }
 
   #knowledge(
-    given: GraphWalkContext["given"],
-    settlementOf: GraphWalkContext["settlementOf"],
-  ): GraphWalkContext {
+    given: ObjectGraphWalkContext["given"],
+    settlementOf: ObjectGraphWalkContext["settlementOf"],
+  ): ObjectGraphWalkContext {
     return {
       constants: this.#constants,
       kinds: this.#kinds,
@@ -65,7 +65,7 @@ export class NodeStateDumper {
     try {
       for (;;) {
         const known = settlements.size;
-        const text = new GraphWalk(knowledge).textOf(roots);
+        const text = new ObjectGraphWalk(knowledge).textOf(roots);
         if (settlements.size === known) return hash("sha256", text, "base64");
         // A promise tells its state a microtask later, so the graph is walked again.
         await undefined;

@@ -27,14 +27,14 @@ import {
   longLivedWeakKeysOf,
   weakCollectionsWithKey,
 } from "./notes.ts";
-import type { ObjectKindClassifier } from "./object-kinds.ts";
+import type { PrototypeClassifier } from "./object-kinds.ts";
 
 /** Something in the graph whose state cannot be read. The message says what and where. */
 export class HiddenStateError extends Error {}
 
-export interface GraphWalkContext {
+export interface ObjectGraphWalkContext {
   readonly constants: PreexistingObjectNames;
-  readonly kinds: ObjectKindClassifier;
+  readonly kinds: PrototypeClassifier;
   readonly ofModules: ModuleObjectIds;
   /** Objects of the host that have no state of their own, with their names. */
   readonly given: ReadonlyMap<unknown, string>;
@@ -59,8 +59,8 @@ interface Visit {
 }
 
 /** Objects are numbered and written breadth first. No code of the node runs: not even a getter. */
-export class GraphWalk {
-  readonly #knowledge: GraphWalkContext;
+export class ObjectGraphWalk {
+  readonly #knowledge: ObjectGraphWalkContext;
   readonly #numbers = new Map<object | symbol, number>();
   readonly #visits: Visit[] = [];
   readonly #restores: (() => void)[] = [];
@@ -69,7 +69,7 @@ export class GraphWalk {
   #text = "";
 
   /** @param lines if given, gets the graph as `path = value`, without what is hidden */
-  constructor(knowledge: GraphWalkContext, lines?: string[]) {
+  constructor(knowledge: ObjectGraphWalkContext, lines?: string[]) {
     this.#knowledge = knowledge;
     this.#lines = lines;
   }

@@ -15,7 +15,11 @@ import {
   type MappedCode,
   type TextInsertion,
 } from "../../../../../modelling/model/bundling/insertions.ts";
-import { type CapturedVariable, type Captures, capturesIn } from "./captures.ts";
+import {
+  analyzeCapturedVariables,
+  type CapturedVariable,
+  type CapturedVariableAnalysis,
+} from "./captures.ts";
 import { closureSiteComment, INTROSPECTION_GLOBAL } from "./introspection.ts";
 
 // The hook of `require` calls `reveal` for each file, so it must not see the parser load.
@@ -28,7 +32,7 @@ loadParser();
 export function insertIntrospection(file: MappedCode, id: string): MappedCode {
   const program = parseEither(file.code);
   if (program === undefined) return file;
-  const { byClosure, topLevel } = capturesIn(program);
+  const { byClosure, topLevel } = analyzeCapturedVariables(program);
   const plan = new InsertionPlan(byClosure, id);
   plan.visit(program);
   const kept = [...topLevel].map(accessorOf);
@@ -54,12 +58,12 @@ function parseEither(code: string): Program | undefined {
 class InsertionPlan {
   /** In the order in which they nest. */
   readonly insertions: TextInsertion[] = [];
-  readonly #captures: Captures["byClosure"];
+  readonly #captures: CapturedVariableAnalysis["byClosure"];
   readonly #file: string;
   #sites = 0;
   #evaluations = 0;
 
-  constructor(captures: Captures["byClosure"], file: string) {
+  constructor(captures: CapturedVariableAnalysis["byClosure"], file: string) {
     this.#captures = captures;
     this.#file = file;
   }

@@ -4,10 +4,10 @@ import { HARNESS_BUNDLE_ID } from "../setup.ts";
 import { loadedModules } from "./introspection.ts";
 import {
   GETTER_PLACEHOLDER,
-  ModuleWalk,
-  type NamedValue,
+  ModuleObjectGraphWalk,
   objectContentsOf,
-  readNamedValue,
+  readCapturedNameAndValue,
+  type ValueWithVariableName,
 } from "./module-walk.ts";
 
 /** So many values are compared per call, on average. */
@@ -15,16 +15,19 @@ const VALUES_PER_CALL = 500;
 
 /** Make it once the modules have loaded. It leaves out packages, whose caches a user could not remove. */
 export class ModuleMutationDetector {
-  readonly #objects: readonly { readonly held: NamedValue<object>; readonly first: readonly unknown[] }[];
+  readonly #objects: readonly {
+    readonly held: ValueWithVariableName<object>;
+    readonly first: readonly unknown[];
+  }[];
   /** After how many calls the objects are compared again. */
   readonly #period: number;
   #calls = 0;
 
-  constructor(harness: NamedValue) {
+  constructor(harness: ValueWithVariableName) {
     const roots = loadedModules.loaded.flatMap(([file, all]) =>
-      file === HARNESS_BUNDLE_ID ? all.map(readNamedValue) : [],
+      file === HARNESS_BUNDLE_ID ? all.map(readCapturedNameAndValue) : [],
     );
-    const { entered } = new ModuleWalk([...roots, harness], { file: HARNESS_BUNDLE_ID });
+    const { entered } = new ModuleObjectGraphWalk([...roots, harness], { file: HARNESS_BUNDLE_ID });
     this.#objects = entered.map((held) => ({ held, first: objectContentsOf(held[1]) }));
     const values = this.#objects.reduce((sum, { first }) => sum + first.length, 0);
     this.#period = Math.ceil(values / VALUES_PER_CALL);

@@ -3,7 +3,12 @@
 import { types } from "node:util";
 import type { ModuleObjectIds } from "./constant-names.ts";
 import { type CapturedVariableAccessor, loadedModules, readOrUninitialized } from "./introspection.ts";
-import { ModuleWalk, type NamedValue, partsOfOpaqueObject, readNamedValue } from "./module-walk.ts";
+import {
+  ModuleObjectGraphWalk,
+  partsOfOpaqueObject,
+  readCapturedNameAndValue,
+  type ValueWithVariableName,
+} from "./module-walk.ts";
 import { NodeJsBuiltInObjects } from "./node-objects.ts";
 import { weakCollectionsWithKey } from "./notes.ts";
 
@@ -28,10 +33,10 @@ export class PerNodeModuleState {
   /** Whether the harness has loaded. Later files come in any order, so they must not name what Node shares among them. */
   readonly #isLate: boolean = false;
 
-  constructor(harness: NamedValue) {
+  constructor(harness: ValueWithVariableName) {
     const files = loadedModules.loaded.toSorted(([a], [b]) => Number(a > b) - Number(a < b));
     const topLevel = files.flatMap(([, accessors]) => accessors);
-    const walk = new ModuleWalk([...topLevel.map(readNamedValue), harness]);
+    const walk = new ModuleObjectGraphWalk([...topLevel.map(readCapturedNameAndValue), harness]);
     this.#origins = new Map([...walk.paths.keys()].map((value, number) => [value, number]));
     this.#add("", [...topLevel, ...walk.captured]);
     this.#ofNode.update();
@@ -74,20 +79,20 @@ export class PerNodeModuleState {
    * Names what only a root leads to by the path from there. A count would depend on the order in which calls load files.
    * @param exports those of the file that has just loaded. Other files name their own, whichever of a cycle comes first
    */
-  #reach(root: NamedValue, exports?: unknown): void {
+  #reach(root: ValueWithVariableName, exports?: unknown): void {
     const skips = (value: unknown): boolean =>
       this.#origins.has(value) ||
       isSharedSymbol(value) ||
       (this.#isLate && this.#ofNode.has(value)) ||
       (value !== exports && isExports(value));
-    const walk = new ModuleWalk([root], { skips });
+    const walk = new ModuleObjectGraphWalk([root], { skips });
     for (const [value, path] of walk.paths) this.#origins.set(value, ` ${root[0]}${path}`);
     this.#add(root[0], walk.captured);
     this.#reachHidden(walk);
   }
 
   /** Names what a walk has passed by: the parts of closed objects, and the values that weak maps have for its objects. */
-  #reachHidden({ paths, closed }: ModuleWalk): void {
+  #reachHidden({ paths, closed }: ModuleObjectGraphWalk): void {
     for (const object of closed)
       if (!this.#ofNode.has(object))
         this.#reach([`in ${this.#origins.get(object)}`, partsOfOpaqueObject(object)]);

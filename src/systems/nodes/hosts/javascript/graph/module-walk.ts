@@ -13,10 +13,10 @@ import {
   readOrUninitialized,
 } from "./introspection.ts";
 import { boundFunctionPartsOf } from "./notes.ts";
-import { PRIVATE_FIELD } from "./object-kinds.ts";
+import { PRIVATE_FIELD_PATTERN } from "./object-kinds.ts";
 
 /** A value, and the last variable on the way to it. */
-export type NamedValue<Value = unknown> = readonly [variable: string, value: Value];
+export type ValueWithVariableName<Value = unknown> = readonly [variable: string, value: Value];
 
 /** The bundler imports `module.exports = function` through an object with the prototype of functions. */
 const CONTAINERS = new Set([
@@ -29,11 +29,11 @@ const CONTAINERS = new Set([
 ]);
 
 /** Its lists have the same order in every process. No code of the modules runs. */
-export class ModuleWalk {
+export class ModuleObjectGraphWalk {
   /** Every object and symbol that it has reached, with the indices of the parts that lead there. */
   readonly paths = new Map<unknown, string>();
   /** The objects that it has looked into. */
-  readonly entered: NamedValue<object>[] = [];
+  readonly entered: ValueWithVariableName<object>[] = [];
   /** The others: proxies, and the functions and instances of code without insertions. See {@link partsOfOpaqueObject}. */
   readonly closed: object[] = [];
   /** The variables that closures have captured, such as those of a CommonJS file in a bundle. */
@@ -45,7 +45,7 @@ export class ModuleWalk {
    * @param only.skips tells what it neither lists nor looks into. Node's own keys are then left out too
    */
   constructor(
-    roots: readonly NamedValue[],
+    roots: readonly ValueWithVariableName[],
     only: { readonly file?: string; readonly skips?: (value: unknown) => boolean } = {},
   ) {
     const { file, skips } = only;
@@ -64,11 +64,11 @@ export class ModuleWalk {
       }
       this.entered.push([variable, value as object]);
       const parts = (skips ? partsWithoutNodeKeys : visiblePartsOf)(value as object).map(
-        (part): NamedValue => [variable, part],
+        (part): ValueWithVariableName => [variable, part],
       );
       for (const accessor of capturedVariablesOf(value as object)) {
         this.captured.push(accessor);
-        parts.push(readNamedValue(accessor));
+        parts.push(readCapturedNameAndValue(accessor));
       }
       for (const [index, held] of parts.entries()) queue.push({ held, from: path, index });
     }
@@ -87,7 +87,7 @@ export class ModuleWalk {
 }
 
 /** The name of the variable is in the source of its accessor. */
-export const readNamedValue = ([read]: CapturedVariableAccessor): NamedValue => [
+export const readCapturedNameAndValue = ([read]: CapturedVariableAccessor): ValueWithVariableName => [
   functionSourceOf(read).replace("()=>", ""),
   readOrUninitialized(read),
 ];
@@ -145,7 +145,7 @@ export function partsOfOpaqueObject(object: object): unknown[] {
   if (ArrayBuffer.isView(object) || Object.getPrototypeOf(object) === Timer.prototype) return [];
   const hasSlots = types.isPromise(object) || Object.getPrototypeOf(object) === WeakRef.prototype;
   const needsInspector =
-    hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD.test(functionSourceOf(owner)));
+    hasSlots || classesOf(object).some((owner) => PRIVATE_FIELD_PATTERN.test(functionSourceOf(owner)));
   // The last scope is that of a whole file.
   const scopes = typeof object === "function" ? inspectV8Function(object).scopes.slice(0, -1) : [];
   return [

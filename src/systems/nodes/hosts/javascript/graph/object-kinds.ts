@@ -2,7 +2,10 @@
 
 import { isAbsolute } from "node:path";
 import { getOrCreate } from "../../../../../base/get-or-create.ts";
-import { inspectV8Function, scriptAt } from "../../../../../search/explore/calls/own-inspector.ts";
+import {
+  inspectV8Function,
+  scriptContainingFunction,
+} from "../../../../../search/explore/calls/own-inspector.ts";
 import { unproxiedClassOf } from "../world/world.ts";
 import {
   functionFingerprint,
@@ -13,7 +16,7 @@ import {
 } from "./constant-names.ts";
 import { hasIntrospectionCode } from "./introspection.ts";
 
-export interface ObjectKind {
+export interface PrototypeClassification {
   /** The name of the prototype, if that is the same object for all nodes. */
   readonly name: string | undefined;
   /** The classes in the chain of prototypes that have inserted code. */
@@ -24,21 +27,26 @@ export interface ObjectKind {
   readonly opaque: string | undefined;
 }
 
-const NO_PROTOTYPE: ObjectKind = { name: "null", classes: [], needsInspector: false, opaque: undefined };
+const NO_PROTOTYPE: PrototypeClassification = {
+  name: "null",
+  classes: [],
+  needsInspector: false,
+  opaque: undefined,
+};
 
 const READABLE =
   /^(Object|\w*Function|\w*Array|\w*Error|(Weak)?(Map|Set)|Date|RegExp|Promise|\w*ArrayBuffer|DataView|Number|String|Boolean|BigInt)$/;
 /** Node cuts these off from their native prototypes. `AbortSignal.any` keeps its signals in the first. */
 const OF_NODE = /^Safe(WeakRef|FinalizationRegistry)$/;
-export const PRIVATE_FIELD = /\.#[\w$]/;
+export const PRIVATE_FIELD_PATTERN = /\.#[\w$]/;
 
 /** Whether the source of a class has private fields, and no inserted code that reads them. */
 export const hasUnreadablePrivateFields = (source: string): boolean =>
-  PRIVATE_FIELD.test(source) && !hasIntrospectionCode(source);
+  PRIVATE_FIELD_PATTERN.test(source) && !hasIntrospectionCode(source);
 
-export class ObjectKindClassifier {
+export class PrototypeClassifier {
   readonly #constants: PreexistingObjectNames;
-  readonly #known = new Map<object, ObjectKind>();
+  readonly #known = new Map<object, PrototypeClassification>();
   /** By the source of a class. */
   readonly #isInFile = new Map<string, boolean>();
 
@@ -46,14 +54,14 @@ export class ObjectKindClassifier {
     this.#constants = constants;
   }
 
-  of(prototype: object | null): ObjectKind {
+  of(prototype: object | null): PrototypeClassification {
     if (prototype === null) return NO_PROTOTYPE;
     const kind = this.#known.get(prototype) ?? this.#examine(prototype);
     if (kind.name !== undefined) this.#known.set(prototype, kind);
     return kind;
   }
 
-  #examine(prototype: object): ObjectKind {
+  #examine(prototype: object): PrototypeClassification {
     const inherited = this.of(Object.getPrototypeOf(prototype));
     const own = (key: PropertyKey): unknown => Object.getOwnPropertyDescriptor(prototype, key)?.value;
     const owner = unproxiedClassOf(own("constructor"));
@@ -72,7 +80,7 @@ export class ObjectKindClassifier {
       // Generated classes can have one text, to which their names then add something.
       name: name?.startsWith(functionFingerprint(owner)) ? name : functionFingerprint(owner),
       classes: inherited.classes,
-      needsInspector: inherited.needsInspector || PRIVATE_FIELD.test(source),
+      needsInspector: inherited.needsInspector || PRIVATE_FIELD_PATTERN.test(source),
       opaque: this.#whyOpaque(owner, source) ?? inherited.opaque,
     };
   }
@@ -89,7 +97,8 @@ export class ObjectKindClassifier {
     // protobufjs makes one for each type of message, and all have one text.
     if (name === "") return "a generated class without a name";
     // Node loads some of its own classes late. Any other was made by a node, whose variables its methods may capture.
-    const isInFile = (): boolean => isAbsolute(scriptAt(inspectV8Function(owner).start)?.file ?? "");
+    const isInFile = (): boolean =>
+      isAbsolute(scriptContainingFunction(inspectV8Function(owner).start)?.file ?? "");
     return getOrCreate(this.#isInFile, source, isInFile)
       ? `a class that cannot be read (${name})`
       : undefined;

@@ -81,7 +81,7 @@ const WITHIN_A_CALL = ["PROMISE", "TickObject", "Microtask", "Immediate", "MESSA
  * @param allowed further types of asynchronous resources that end within a call
  * @returns a function that ends the watch
  */
-export function watchOtherIo(onIo: IoAttemptCallback, allowed: readonly string[] = []): () => void {
+export function watchUnguardedIo(onIo: IoAttemptCallback, allowed: readonly string[] = []): () => void {
   const harmless = [...WITHIN_A_CALL, ...allowed];
   const begun = new Map<number, Error>();
   const hook = createHook({

@@ -1,12 +1,12 @@
 /** Makes `Math.random` and the random functions of `crypto` draw from the node that runs. */
 
 import { createRequire } from "node:module";
-import { currentNodeWorld, replaceProperties } from "./world.ts";
+import { currentClockAndRandomness, replaceProperties } from "./world.ts";
 
 const nodeCrypto: typeof import("node:crypto") = createRequire(import.meta.url)("node:crypto");
 const { randomInt: realRandomInt } = nodeCrypto;
 
-const random = (): number => currentNodeWorld.world.draw() / 2 ** 32;
+const random = (): number => currentClockAndRandomness.world.draw() / 2 ** 32;
 
 /** @param fixed what `Math.random()` always returns, if given */
 export function replaceRandomness(fixed: number | undefined): void {
@@ -35,7 +35,7 @@ function fill<Target extends ArrayBufferView | ArrayBuffer>(
   const unit = (view as Partial<Uint8Array>).BYTES_PER_ELEMENT ?? 1;
   const length = size === undefined ? view.byteLength - offset * unit : size * unit;
   const bytes = new Uint8Array(view.buffer, view.byteOffset + offset * unit, length);
-  for (const i of bytes.keys()) bytes[i] = currentNodeWorld.world.draw();
+  for (const i of bytes.keys()) bytes[i] = currentClockAndRandomness.world.draw();
   return target;
 }
 

@@ -4,11 +4,11 @@ import timers from "node:timers";
 import timerPromises from "node:timers/promises";
 import { promisify } from "node:util";
 import { Timer } from "./clock.ts";
-import { currentNodeWorld, proxyBuiltInClass, replaceProperties } from "./world.ts";
+import { currentClockAndRandomness, proxyBuiltInClass, replaceProperties } from "./world.ts";
 
 type Run = (...given: unknown[]) => void;
 
-export function replaceTime(): void {
+export function installVirtualTime(): void {
   replaceClocks();
   const functions = {
     setTimeout: Object.assign((run: Run, delay?: number, ...given: unknown[]) => start(run, delay, given), {
@@ -32,10 +32,10 @@ export function replaceTime(): void {
   replaceProperties(AbortSignal, { timeout: abortLater });
 }
 
-const elapsed = (): number => currentNodeWorld.world.clock.read();
+const elapsed = (): number => currentClockAndRandomness.world.clock.read();
 
 function replaceClocks(): void {
-  const now = (): number => currentNodeWorld.world.origin + Math.floor(elapsed());
+  const now = (): number => currentClockAndRandomness.world.origin + Math.floor(elapsed());
   proxyBuiltInClass(Date, {
     construct: (target, given, newTarget) =>
       Reflect.construct(target, given.length === 0 ? [now()] : given, newTarget),
@@ -58,7 +58,7 @@ const MAX_DELAY = 2 ** 31 - 1;
 function start(run: Run, delay: number | undefined, given: unknown[], repeats = false): Timer {
   if (typeof run !== "function") throw new TypeError("the callback of a timer must be a function");
   if (typeof delay === "bigint") throw new TypeError("the delay of a timer must not be a bigint");
-  const { clock } = currentNodeWorld.world;
+  const { clock } = currentClockAndRandomness.world;
   const asked = Number(delay) || 0;
   const least = repeats || asked > 0 ? 1 : 0;
   const milliseconds = asked > MAX_DELAY ? 1 : Math.max(least, asked);
@@ -66,7 +66,7 @@ function start(run: Run, delay: number | undefined, given: unknown[], repeats = 
 }
 
 function clear(timer: unknown): void {
-  currentNodeWorld.world.clock.cancel(timer);
+  currentClockAndRandomness.world.clock.cancel(timer);
 }
 
 interface Options {

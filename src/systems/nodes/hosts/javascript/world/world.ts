@@ -11,7 +11,7 @@ import { VirtualClock } from "./clock.ts";
 /** How much later than the last one each start of a node is: 30 days, which is more than Node allows for a timer. */
 const RESTART_MILLISECONDS = 30 * 24 * 60 * 60 * 1000;
 
-export class NodeWorld {
+export class NodeClockAndRandomness {
   readonly clock = new VirtualClock();
   /** The state of its random numbers. */
   seed: number;
@@ -40,7 +40,7 @@ export class NodeWorld {
 }
 
 /** While modules load, they have a world of their own, in which no time passes. */
-export const currentNodeWorld = { world: new NodeWorld(-1, 0) };
+export const currentClockAndRandomness = { world: new NodeClockAndRandomness(-1, 0) };
 
 /** Replaces properties, also those that have only a getter. */
 export function replaceProperties(target: object, values: { readonly [name: string]: unknown }): void {

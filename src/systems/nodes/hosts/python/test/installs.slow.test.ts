@@ -8,7 +8,7 @@ import { sampleOf } from "../../../../../test/fixtures/tiers.ts";
 import { START } from "../../../test/process/fixtures/inputs.ts";
 import { type Files, projectOf, writeFiles } from "../../../test/process/fixtures/project.ts";
 import type { Host } from "../../host.ts";
-import { installRequirements } from "../install.ts";
+import { installPipRequirements } from "../install.ts";
 import { PythonInterpreter } from "../interpreter.ts";
 import { type PythonOptions, python } from "../python.ts";
 import { lacksPip } from "./fixtures/python.ts";
@@ -78,7 +78,7 @@ describe.skipIf(lacksPip)("the requirements of a harness in Python", () => {
 
     const interpreter = new PythonInterpreter(root);
     const run = vi.spyOn(interpreter, "run");
-    const { files } = installRequirements(interpreter, join(root, "check/requirements.txt"));
+    const { files } = installPipRequirements(interpreter, join(root, "check/requirements.txt"));
     expect([files[1], run.mock.calls]).toEqual([join(root, "check/base.txt"), []]);
   });
 

@@ -2,12 +2,12 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { projectOf } from "../../../test/process/fixtures/project.ts";
-import { readRequirements } from "../requirements.ts";
+import { readPipRequirements } from "../requirements.ts";
 
 function read(text: string | Buffer) {
   const root = projectOf({ "more/base.txt": "-c pins.txt\n-r ../all.txt", "more/pins.txt": "six==1.16.0" });
   writeFileSync(join(root, "all.txt"), text);
-  return readRequirements(join(root, "all.txt"), root);
+  return readPipRequirements(join(root, "all.txt"), root);
 }
 
 beforeEach(() => {
