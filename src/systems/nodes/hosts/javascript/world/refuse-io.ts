@@ -61,6 +61,8 @@ export function guardIo(onIo: IoAttemptCallback): void {
   guard("a UDP socket's ", require("node:dgram").Socket.prototype, /^(bind|connect|send)$/);
   guard("dns.", require("node:dns"), /^(lookup|resolve|reverse)/);
   guard("dns.promises.", require("node:dns").promises, /^(lookup|resolve|reverse)/);
+  for (const { Resolver } of [require("node:dns"), require("node:dns").promises])
+    guard("a DNS resolver's ", Resolver.prototype, /^(resolve|reverse)/);
   guard("child_process.", require("node:child_process"), /^(spawn|exec|fork)/);
   guard("new ", threads, /^(Worker|\w+Channel)$/);
   replaceProperties(globalThis, {
