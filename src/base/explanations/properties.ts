@@ -88,7 +88,7 @@ export const PROPERTY_EXPLANATIONS: { readonly [id: string]: RequirementExplanat
   "calls-end": {
     summary: "each call of a client can still end",
     detail:
-      "From every reachable state, some run without further faults must end each call that is under way, by a result or an exception. Other clients may act in that run, and time may pass. A call that the bound `requests` cuts off might end later, so it passes.",
+      "From every reachable state, some run without further faults must end each call that is under way, by a result or an exception. Other clients may act in that run, and time may pass, but no late request arrives. A call that the bound `requests` cuts off might end later, so it passes.",
     example:
       "A client takes a lock, but the reply is lost. Its retry finds the lock taken, and it waits for ever for itself.",
     remedy:

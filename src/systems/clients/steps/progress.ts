@@ -5,8 +5,8 @@ import { foreignCallHooks } from "../../../modelling/model/foreign-code.ts";
 import type { ClientStep, ClientStepGenerator } from "./client-steps.ts";
 import { type ClientSystemState, isCutOff, pendingCallOf, type ValueNumbers } from "./state.ts";
 
-/** Other clients may begin calls too, since one of these may release a lock. */
-const STEPS_WITHOUT_FAULTS = ["serve", "reply", "timer", "wait", "call", "arrive"] as const;
+/** Other clients may begin calls too, since one of these may release a lock. A late request is no help: it may never arrive. */
+const STEPS_WITHOUT_FAULTS = ["serve", "reply", "timer", "wait", "call"] as const;
 
 export class CallProgressSearch {
   readonly #steps: ClientStepGenerator;
@@ -21,9 +21,18 @@ export class CallProgressSearch {
 
   /**
    * Whether some run without faults ends the call of a client, by a result or an exception. A run that the bound `requests` cuts off
-   * might do so, and counts. The search is depth-first and tries the client's own steps first, so it seldom has to turn back.
+   * might do so, and counts.
    */
-  canEnd(first: ClientSystemState, client: number): boolean {
+  canEnd(state: ClientSystemState, client: number): boolean {
+    // A client that polls without a pause never moves the clock. In reality its turns take time, and a lease runs out.
+    return (
+      this.#reachesEnd(state, client) ||
+      this.#steps.of("slow", state).some(({ after }) => this.#reachesEnd(after, client))
+    );
+  }
+
+  /** The search is depth-first and tries the client's own steps first, so it seldom has to turn back. */
+  #reachesEnd(first: ClientSystemState, client: number): boolean {
     const known = getOrCreate(this.#known, client, () => new Map<string, boolean>());
     const visited = new Set<string>();
     const path = [{ key: "", next: [first].values() as Iterator<ClientSystemState> }];
