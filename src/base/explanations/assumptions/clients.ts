@@ -36,7 +36,7 @@ export const CLIENT_ASSUMPTIONS = {
     contracts: ["clients"],
     summary: "SDKs and shared packages keep no hidden state that matters",
     sentence:
-      "the SDKs and the packages in `shared` keep nothing in their modules that changes what a client does, nor in their objects from one turn of a loop to the next, and a retry of an SDK shows only in its count of attempts",
+      "the SDKs and the packages in `shared` keep nothing in their modules that changes what a client does, the objects of an SDK keep nothing but the input of a command from one turn of a loop to the next, and a retry of an SDK shows only in its count of attempts",
     example:
       "A package in `shared` draws its owner's id as it loads. All clients get that id here, and each has its own in production.",
     remedy:

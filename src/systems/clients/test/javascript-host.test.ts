@@ -1,5 +1,6 @@
 /** A client sees what it would in production, and nothing of other clients or of the real world. */
 
+import { createSocket } from "node:dgram";
 import { once } from "node:events";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
@@ -113,6 +114,68 @@ describe("the state of a client", () => {
   });
 });
 
+describe("the asynchronous work of a client", () => {
+  const options = { clients: 1 };
+
+  test("the callback of a timer sees the AsyncLocalStorage of the code that has set it", async () => {
+    const code = `import { AsyncLocalStorage } from "node:async_hooks"; const storage = new AsyncLocalStorage();
+      const seenBy = (start) => new Promise((done) => start(() => done(storage.getStore()), 5));
+      export const run = () => storage.run(7, () => Promise.all([store.get(), seenBy(setTimeout), seenBy(setImmediate)]));`;
+    expect(await resultsOf(code, options)).toEqual([[0, 7, 7]]);
+  });
+
+  test("a client may spin on timers without a delay until a reply comes", async () => {
+    const code = `export async function run() {
+      let value; store.add().then((got) => (value = got));
+      while (value === undefined) await sleep(0);
+      return value;
+    }`;
+    expect(await resultsOf(code, { ...options, closesLoops: false })).toEqual([1]);
+  });
+
+  test("compressing, deriving a key and reading a blob end before the next input", async () => {
+    const code = `import { gzip, gunzip } from "node:zlib"; import { pbkdf2 } from "node:crypto"; import { promisify } from "node:util";
+      export async function run() {
+        await store.get();
+        const bytes = await promisify(gunzip)(await promisify(gzip)("text"));
+        const key = await promisify(pbkdf2)("word", "salt", 1000, 4, "sha256");
+        return [await new Blob([bytes]).text(), key.length, await promisify(gunzip)("text").catch(({ code }) => code)];
+      }`;
+    expect(await resultsOf(code, options)).toEqual([["text", 4, "Z_DATA_ERROR"]]);
+  });
+
+  test.for([
+    ['require("node:zlib").createGzip().end("text")', "a stream of zlib"],
+    ['require("node:crypto").generatePrime(16, () => {})', "crypto.generatePrime with a callback"],
+  ])("%s is refused as it begins", async ([call, name]) => {
+    await expect(checkCode(`export const run = () => void ${call};`)).rejects.toThrow(`it calls ${name}`);
+  });
+
+  test("middleware that runs for each attempt of an SDK notices a retry", async () => {
+    const sdk = `exports.Client = class {
+      middlewareStack = { add: (middleware) => (this.middleware = middleware) };
+      send(attempt = 1) {
+        this.middleware();
+        return fetch("https://api.test", { headers: { "amz-sdk-request": "attempt=" + attempt } }).catch(() => this.send(attempt + 1));
+      }
+    };`;
+    const code = `import { Client } from "@aws-sdk/retrying";
+      export async function run() {
+        const sdk = new Client(); let sent = 0;
+        sdk.middlewareStack.add(() => sent++, { step: "finalizeRequest" });
+        await sdk.send();
+        return sent;
+      }`;
+    const results = await resultsOf(code, {
+      ...options,
+      files: { "node_modules/@aws-sdk/retrying/index.js": sdk },
+      services: { echo: echoAt("https://api.test") },
+      faults: { lost: 1 },
+    });
+    expect(results).toEqual([1, 2]);
+  });
+});
+
 describe("the real world", () => {
   async function listeningServer(): Promise<{ readonly port: number; readonly connections: unknown[] }> {
     const connections: unknown[] = [];
@@ -133,6 +196,19 @@ describe("the real world", () => {
       "the client does real I/O: it calls a socket's connect at code.js:1",
     );
     expect(connections).toEqual([]);
+  });
+
+  test("the query of a client's own DNS resolver is refused", async () => {
+    const server = createSocket("udp4");
+    await once(server.bind(0, "127.0.0.1"), "listening");
+    onTestFinished(() => void server.close());
+    const code = `import { Resolver } from "node:dns/promises";
+      export function run() {
+        const resolver = new Resolver();
+        resolver.setServers(["127.0.0.1:${server.address().port}"]);
+        return resolver.resolve4("api.test");
+      }`;
+    await expect(checkCode(code)).rejects.toThrow("it calls a DNS resolver's resolve4");
   });
 
   test("a client has dummy credentials and the model's environment, and neither the user's variables nor their home", async () => {

@@ -1,7 +1,7 @@
 /** The process that runs JavaScript clients. It speaks the protocol of `../client-host.ts`. */
 
 import { promises as files, readFileSync } from "node:fs";
-import { createRequire, isBuiltin, syncBuiltinESMExports } from "node:module";
+import { createRequire, syncBuiltinESMExports } from "node:module";
 import os from "node:os";
 import { join } from "node:path";
 import timers from "node:timers/promises";
@@ -37,7 +37,8 @@ import { GlobalVariableSwitch } from "./global-changes.ts";
 import { replaceHttpSockets } from "./http-transport.ts";
 import { noteSharedModule, statelessObjects } from "./loops/reachable-state.ts";
 import { type ClientProcessContext, RunningClient } from "./running-client.ts";
-import { type ClientProcessSetup, SHARED_FILES_NAME } from "./setup.ts";
+import { type ClientProcessSetup, SDK_FILE, SHARED_FILES_NAME } from "./setup.ts";
+import { replaceThreadPoolWork } from "./thread-pool.ts";
 import type { SendRequest } from "./transport.ts";
 
 /** How many clients are kept, so that a history with one more input need not be replayed. */
@@ -52,7 +53,8 @@ async function serve(): Promise<void> {
   replaceWorld();
   const context = await loadCode();
   catchProcessFailures((thrown, isRejection) => RunningClient.current?.fail(thrown, isRejection));
-  watchOtherIo(noteIo, ["HTTPCLIENTREQUEST"]);
+  // A blob in memory calls back at once, and so does a synchronous function of `zlib` that fails.
+  watchOtherIo(noteIo, ["HTTPCLIENTREQUEST", "BLOBREADER", "ZLIB"]);
   /** By the JSON of their inputs, the oldest first. */
   const kept = new Map<string, RunningClient>();
   for (const line of readInputLines()) {
@@ -97,10 +99,12 @@ function replaceWorld(): void {
   replaceTime();
   replaceRandomness(undefined);
   adaptGlobalsToClients();
-  guardIo((attempt) => {
+  const refuse = (attempt: Error): never => {
     noteIo(attempt);
     throw attempt;
-  });
+  };
+  guardIo(refuse);
+  replaceThreadPoolWork(refuse);
   // The SDK reads its configuration this way.
   replaceProperties(files, {
     readFile: async (...given: Parameters<typeof readFileSync>) => readFileSync(...given),
@@ -122,8 +126,8 @@ function noteIo(attempt: Error): void {
 
 /** Shared packages load before any client exists, so that the first client sees the same as all others. */
 async function loadCode(): Promise<ClientProcessContext> {
-  const load = (name: string): unknown => noteSharedModule(require(name), { isPackage: !isBuiltin(name) });
-  for (const builtIn of [globalThis, timers]) noteSharedModule(builtIn, { isPackage: false });
+  const load = (name: string): unknown => noteSharedModule(require(name), { isSdk: SDK_FILE.test(name) });
+  for (const builtIn of [globalThis, timers]) noteSharedModule(builtIn, { isSdk: false });
   for (const file of JSON.parse(readFileSync(join(setup.folder, SHARED_FILES_NAME), "utf8"))) load(file);
   await drainMicrotasks();
   const filename = harnessBundlePath(setup);
@@ -133,8 +137,7 @@ async function loadCode(): Promise<ClientProcessContext> {
     setup,
     locator,
     load,
-    countsAttempts:
-      /\bretryStrategy\b/.test(code) || (code.includes("$metadata") && /\battempts\b/.test(code)),
+    countsAttempts: mayCountAttempts(code),
     tracker: new CodePlaceTracker(setup),
     globals: new GlobalVariableSwitch(),
     evaluate(host) {
@@ -143,5 +146,11 @@ async function loadCode(): Promise<ClientProcessContext> {
     },
   };
 }
+
+/** Code learns of an SDK's retries by a strategy of its own, from the metadata of a reply, or by middleware that runs for each attempt. */
+const mayCountAttempts = (code: string): boolean =>
+  /\bretryStrategy\b/.test(code) ||
+  (code.includes("$metadata") && /\battempts\b/.test(code)) ||
+  (code.includes("middlewareStack") && /["'`](finalizeRequest|deserialize|retryMiddleware)["'`]/.test(code));
 
 runChildProcess(serve);

@@ -5,7 +5,9 @@
  * does with time and chance is kept apart: it signs with a stale time, its backoff is 0, and its ids are a sequence of their own.
  */
 
+import { AsyncResource } from "node:async_hooks";
 import { createRequire } from "node:module";
+import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { CLOCK_START_MILLISECONDS } from "../../../nodes/hosts/epoch.ts";
 import { type Timer, VirtualClock } from "../../../nodes/hosts/javascript/world/clock.ts";
 import {
@@ -23,6 +25,8 @@ class ClientClock extends VirtualClock {
   /** How often the client's own code has read the clock. */
   reads = 0;
   onStart: ((timer: Timer) => void) | undefined;
+  /** A callback sees what an `AsyncLocalStorage` held as its timer was made. */
+  readonly #contexts = new WeakMap<Timer, AsyncResource>();
 
   override read(): number {
     if (!isCalledBySdk()) this.reads++;
@@ -30,12 +34,17 @@ class ClientClock extends VirtualClock {
   }
 
   override schedule<T extends Timer>(timer: T): T {
+    getOrCreate(this.#contexts, timer, () => new AsyncResource("Timer"));
     if (timer.delay === 0) return super.schedule(timer);
     // The timers of the SDK's transport only warn, or time a request out. The failure `timeout` stands for the latter.
     if (callingFile().includes("node-http-handler")) return timer;
     this.started.add(timer);
     this.onStart?.(timer);
     return super.schedule(timer);
+  }
+
+  override fire(timer: Timer): void {
+    this.#contexts.get(timer)!.runInAsyncScope(() => super.fire(timer));
   }
 
   override pass(): void {}

@@ -45,7 +45,7 @@ interface OpenRequest extends Omit<SentRequest, "id"> {
 
 type Operations = { readonly [name: string]: unknown };
 
-/** An input counts as endless if it runs more immediates than this. */
+/** An input counts as endless if it runs more immediates than this, and the client waits for nothing else. */
 const MAX_IMMEDIATES = 20_000;
 const MAX_ERROR_CHARACTERS = 200;
 
@@ -78,7 +78,7 @@ export class RunningClient {
     this.#api = clientApi(client, this.send);
     this.#env = clientEnvironment(context.setup.folder, context.setup.env);
     this.#loops = new LoopWatch(this.#world, {
-      waits: () => [...this.#requests, ...this.#world.clock.timers],
+      waits: () => [...this.#requests, ...this.#world.clock.timers, ...this.#world.clock.immediates],
       roots: () => [this.#api.client.notes, this.#env, context.globals.changes()],
     });
     if (findsPlaces) {
@@ -203,6 +203,8 @@ export class RunningClient {
       if (next === undefined || this.hasStopped) return;
       task = () => clock.fire(next);
     }
+    // The client may be spinning until a reply or a timer comes. It goes on after its next input.
+    if (this.#requests.size > 0 || clock.timers.length > 0) return;
     this.#failure ??= "immediates or timers without a delay follow one another without end";
   }
 

@@ -26,7 +26,7 @@ const opaqueKinds = new WeakSet<object>([Timer.prototype]);
 const notedModules = new WeakSet<object>();
 
 /** Counts a module, its exports and their members as stateless.  @returns the module */
-export function noteSharedModule(module: unknown, { isPackage }: { readonly isPackage: boolean }): unknown {
+export function noteSharedModule(module: unknown, { isSdk }: { readonly isSdk: boolean }): unknown {
   if (!isObject(module) || notedModules.has(module)) return module;
   notedModules.add(module);
   statelessObjects.add(module);
@@ -34,7 +34,7 @@ export function noteSharedModule(module: unknown, { isPackage }: { readonly isPa
     statelessObjects.add(exported);
     for (const member of membersOf(exported, { callsGetters: false })) statelessObjects.add(member);
     const { prototype } = exported as { readonly prototype?: unknown };
-    if (isPackage && typeof exported === "function" && isObject(prototype)) opaqueKinds.add(prototype);
+    if (isSdk && typeof exported === "function" && isObject(prototype)) opaqueKinds.add(prototype);
   }
   return module;
 }
@@ -63,8 +63,12 @@ export class StateSnapshots {
   take(roots: readonly unknown[]): string | undefined {
     const numbers = new Map((this.#old ?? []).map((object, number) => [object, number]));
     const nameOf = (value: unknown): string => {
-      if (typeof value === "symbol" || (isObject(value) && isKnownByIdentity(value)))
-        return `@${getOrCreate(this.#identities, value, () => this.#identities.size)}`;
+      if (typeof value === "symbol" || (isObject(value) && isKnownByIdentity(value))) {
+        const identity = getOrCreate(this.#identities, value, () => this.#identities.size);
+        // Code that reads page after page often changes the input of a command, and sends the command again.
+        const input: unknown = Object.getOwnPropertyDescriptor(value, "input")?.value;
+        return input === undefined ? `@${identity}` : `@${identity}(${nameOf(input)})`;
+      }
       if (isObject(value)) return `#${getOrCreate(numbers, value, () => numbers.size)}`;
       return typeof value === "string"
         ? JSON.stringify(value)
