@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import _posixsubprocess
 import asyncio
+import contextlib
 import os
 import signal
 import sys
@@ -60,6 +61,11 @@ def install_guards(environment: Mapping[str, str]) -> None:
     replace_attributes(_posixsubprocess, fork_exec=lambda *_: refuse_io("starts a process"))
     replace_attributes(signal, alarm=_refuse_alarm, setitimer=_refuse_alarm)
     replace_attributes(asyncio.BaseEventLoop, run_forever=_refuse_loop, run_until_complete=_refuse_loop)
+    # Packages look for optional libraries as they load, and on Linux that search starts programs.
+    with contextlib.suppress(ImportError):
+        import ctypes.util
+
+        replace_attributes(ctypes.util, find_library=lambda _name: None)
 
 
 def _names_outside(event: str, arguments: tuple[Any, ...]) -> bool:
