@@ -18,10 +18,11 @@ export default clientModel({
     "stock-adds-up": ({ services, clients }) => {
       const taken = UNITS - Number(services.db.stock[0]?.units);
       const calls = clients.flatMap((client) => client.calls);
-      const least = calls.filter(({ value }) => value === true).length;
+      const reserved = calls.filter(({ value }) => value === true).length;
       // A call that is under way, or has thrown, may have taken a unit too.
-      const most = calls.filter(({ value }) => value !== false).length;
-      return (least <= taken && taken <= most) || `units taken: ${taken}; expected ${least} to ${most}`;
+      const inDoubt = calls.filter(({ value }) => value === undefined).length;
+      const addsUp = reserved <= taken && taken <= reserved + inDoubt;
+      return addsUp || `units taken: ${taken}; reserved: ${reserved}; in doubt: ${inDoubt}`;
     },
   },
 });
