@@ -42,7 +42,7 @@ export interface StepTraffic {
   readonly nodes: readonly string[];
   /** The messages that set out or arrive. Equal messages of one network arrive in the order of their sending. */
   readonly transfers: readonly {
-    readonly kind: "sent" | "received";
+    readonly kind: "sent" | "received" | "lost";
     readonly network: string;
     readonly message: string;
     readonly node: string;

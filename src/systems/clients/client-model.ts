@@ -45,7 +45,7 @@ import {
 } from "./steps/client-steps.ts";
 import { ClientHistories } from "./steps/histories.ts";
 import { CallProgressSearch } from "./steps/progress.ts";
-import { LoneCallRunner, type SurroundingState } from "./steps/run-alone.ts";
+import { LoneCallRunner, type ServicesAndClock } from "./steps/run-alone.ts";
 import { type NamedService, ServiceEffects } from "./steps/service-effects.ts";
 import { type ClientSystemState, newClientState, ValueNumbers } from "./steps/state.ts";
 import { ClientStepWriter, callText } from "./steps/step-text.ts";
@@ -253,8 +253,8 @@ function runSetup(
   { setup = [] }: ClientOptions,
   services: readonly NamedService[],
   alone: LoneCallRunner,
-): SurroundingState {
-  let state: SurroundingState = {
+): ServicesAndClock {
+  let state: ServicesAndClock = {
     services: services.map(({ service }) => ({ current: service.initial, earlier: [] })),
     now: null,
   };

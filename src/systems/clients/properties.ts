@@ -8,7 +8,7 @@ import { ABORTED } from "./hosts/client.ts";
 import { type ClientOptions, type ClientsView, type ClientView, requireCalls } from "./options.ts";
 import type { ClientStepGenerator } from "./steps/client-steps.ts";
 import type { CallProgressSearch } from "./steps/progress.ts";
-import type { LoneCallRunner, SurroundingState } from "./steps/run-alone.ts";
+import type { LoneCallRunner, ServicesAndClock } from "./steps/run-alone.ts";
 import type { NamedService } from "./steps/service-effects.ts";
 import { type ClientCall, type ClientState, type ClientSystemState, pendingCallOf } from "./steps/state.ts";
 import { callText } from "./steps/step-text.ts";
@@ -101,7 +101,7 @@ class UserTestRunner {
     const clients = state.clients.map((client) =>
       getOrCreate(this.#ofClients, client, () => viewOfClient(client)),
     );
-    let surroundings: SurroundingState = state;
+    let surroundings: ServicesAndClock = state;
     let id = clients.length;
     const run = (operation: string, ...args: Json[]): Json => {
       const [call] = requireCalls("run", [[operation, ...args]]);

@@ -32,11 +32,12 @@ export function clientStepTraffic(
   const reply = { network: `replies to ${actor}`, message: `reply to ${text}` };
   const [wereLate, areLate] = [before, after].map(({ late }) => late.map((one) => writer.requestText(one)));
   const late = multisetDifference(areLate!, wereLate!);
-  const staysAtClient = kind === "reply" || (kind === "late" && late.length > 0);
+  const endsReply = request?.reply !== undefined;
+  const staysAtClient = endsReply || (kind === "late" && late.length > 0);
   return {
     nodes: service === undefined || staysAtClient ? [actor] : [actor, service],
     transfers: [
-      ...(kind === "reply" ? [{ kind: "received", ...reply, node: actor } as const] : []),
+      ...(endsReply ? [{ kind: kind === "lost" ? "lost" : "received", ...reply, node: actor } as const] : []),
       ...(isHeld ? [{ kind: "sent", ...reply, node: service! } as const] : []),
       ...late.map((message) => ({ kind: "sent", network: "late", message, node: actor }) as const),
     ],

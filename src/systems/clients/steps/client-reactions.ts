@@ -19,7 +19,7 @@ export interface ClientReaction {
   readonly onlyRetries: boolean;
 }
 
-export interface ReactionRules {
+export interface ClientReactionContext {
   readonly histories: ClientHistories;
   readonly services: ServiceEffects;
   readonly numbers: ValueNumbers;
@@ -28,10 +28,10 @@ export interface ReactionRules {
 }
 
 export class ClientReactions {
-  readonly #rules: ReactionRules;
+  readonly #rules: ClientReactionContext;
   readonly #known = new Map<string, ClientReaction>();
 
-  constructor(rules: ReactionRules) {
+  constructor(rules: ClientReactionContext) {
     this.#rules = rules;
   }
 

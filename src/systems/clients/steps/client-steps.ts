@@ -83,19 +83,16 @@ export class ClientStepGenerator {
       case "serve":
         return ready().flatMap((one) => this.#serve(state, one));
       case "reply":
-        return state.clients.flatMap(({ requests }, client) =>
-          requests.flatMap(({ reply, ...request }) =>
-            reply
-              ? {
-                  kind,
-                  client,
-                  request,
-                  reply,
-                  after: this.#give(state, client, { kind, id: request.id, reply }),
-                }
-              : [],
-          ),
-        );
+        return requestsWithReplies(state).map(({ client, request }) => {
+          const reply = request.reply!;
+          return {
+            kind,
+            client,
+            request,
+            reply,
+            after: this.#give(state, client, { kind, id: request.id, reply }),
+          };
+        });
       case "arrive":
         return state.late.flatMap((request, i) => {
           const served = this.#effectOf(state, request, keepsEarlier);
@@ -120,7 +117,10 @@ export class ClientStepGenerator {
       case "fails":
         return [...ready(), ...this.#waitingRequests(state)].flatMap((one) => this.#fail(kind, state, one));
       case "lost":
-        return ready().flatMap((one) => this.#fail(kind, withEffect(state, one.request, one.served), one));
+        return [
+          ...ready().flatMap((one) => this.#fail(kind, withEffect(state, one.request, one.served), one)),
+          ...requestsWithReplies(state).flatMap((one) => this.#fail(kind, state, one)),
+        ];
       case "late":
         return ready().flatMap((one) => this.#fail(kind, this.#withLate(state, [one.request]), one));
       case "outage":
@@ -255,7 +255,7 @@ export class ClientStepGenerator {
     one: Omit<ReadyRequest, "served"> & Partial<ReadyRequest>,
   ): ClientStep[] {
     const { client, request, served } = one;
-    const step = { kind, client, request, ...(kind === "lost" && { reply: served!.reply }) };
+    const step = { kind, client, request, ...(kind === "lost" && { reply: request.reply ?? served!.reply }) };
     const steps = this.#distinctFailuresOf(state, one).map(
       (how): ClientStep => ({ ...step, how, after: this.#give(state, client, this.#failure(request, how)) }),
     );
@@ -357,6 +357,12 @@ export class ClientStepGenerator {
     return { ...state, clients: state.clients.with(client, after), seen };
   }
 }
+
+/** The requests that have been served, and whose replies are on their way. */
+const requestsWithReplies = ({ clients }: ClientSystemState): Omit<ReadyRequest, "served">[] =>
+  clients.flatMap(({ requests }, client) =>
+    requests.flatMap((request) => (request.reply ? { client, request } : [])),
+  );
 
 /** Whether a client does nothing at present. */
 const isIdle = (client: ClientState): boolean =>

@@ -1,12 +1,12 @@
 /** Runs an operation of the real code by itself and without faults, for the set-up and for properties. */
 
 import type { CallResult } from "../hosts/client-host.ts";
-import { ClientReactions, type ReactionRules } from "./client-reactions.ts";
+import { type ClientReactionContext, ClientReactions } from "./client-reactions.ts";
 import { ClientStepGenerator, type WorkloadCall } from "./client-steps.ts";
 import { type ClientSystemState, newClientState } from "./state.ts";
 
 /** What outlasts a client. */
-export type SurroundingState = Pick<ClientSystemState, "services" | "now">;
+export type ServicesAndClock = Pick<ClientSystemState, "services" | "now">;
 
 /** A call that is alone has one run, so it can be much longer than those of the workload. */
 const MAX_INPUTS = 500;
@@ -16,19 +16,19 @@ const ORDER = ["call", "serve", "timer", "wait"] as const;
 
 export class LoneCallRunner {
   readonly #reactions: ClientReactions;
-  readonly #rules: ReactionRules;
+  readonly #rules: ClientReactionContext;
 
-  constructor(rules: ReactionRules) {
+  constructor(rules: ClientReactionContext) {
     this.#rules = rules;
     this.#reactions = new ClientReactions({ ...rules, maxInputs: MAX_INPUTS });
   }
 
   /** Has a new client with this number make one call. */
   run(
-    { services, now }: SurroundingState,
+    { services, now }: ServicesAndClock,
     id: number,
     [operation, ...args]: WorkloadCall,
-  ): SurroundingState & { readonly result: CallResult } {
+  ): ServicesAndClock & { readonly result: CallResult } {
     const steps = new ClientStepGenerator({
       services: this.#rules.services,
       reactions: this.#reactions,

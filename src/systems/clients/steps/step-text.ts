@@ -109,7 +109,7 @@ export class ClientStepWriter {
     if (request === undefined) return `${durationText(milliseconds!)} pass`;
     const text = this.requestText(request);
     if (kind === "arrive") return `late ${text} arrives`;
-    return kind === "reply" ? `reply to ${text}` : text + (request.isRetry ? ", retried" : "");
+    return request.reply ? `reply to ${text}` : text + (request.isRetry ? ", retried" : "");
   }
 
   /** What becomes of the step's request. */
