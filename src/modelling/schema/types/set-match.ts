@@ -118,7 +118,7 @@ function byValuesSource(unit: GeneratedCodeUnit, item: Scalar<unknown>, each: Lo
   });
   const tests = places.map(({ type, key, sought }) => {
     const isEqual = containsInternedJson(type)
-      ? `${unit.bind(isSameJsonValue, "isSameData")}(value[${key}], ${sought})`
+      ? `${unit.bind(isSameJsonValue, "isSameJsonValue")}(value[${key}], ${sought})`
       : `value[${key}] === ${sought}`;
     return `(${sought} === undefined || ${isEqual})`;
   });

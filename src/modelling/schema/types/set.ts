@@ -223,7 +223,7 @@ export class MutableSetType<V, D extends Elements<V>> extends MutablePartType<re
   #heldSource(unit: GeneratedCodeUnit): string {
     const decode = (code: string): string => this.item.decoderSource(unit, code);
     const test = (code: string): string =>
-      `if (${unit.bind(isSameJsonValue, "isSameData")}(${decode(code)}, sought)) return ${code};`;
+      `if (${unit.bind(isSameJsonValue, "isSameJsonValue")}(${decode(code)}, sought)) return ${code};`;
     // Each access to a sorted list is noted as one to all of it anyway.
     return `$held(given) {
       const sought = ${decode("given")};
