@@ -24,7 +24,7 @@ export function instrumentModule({ code, mappings }: MappedCode): MappedCode {
   sensors.visit(parseJavaScript(code, { sourceType: "module" }), false);
   const names =
     "queried: $probeQueried, spread: $probeSpread, query: $probeQuery, counts: $probeCounts, reach: $probeReach, present: $probePresent, left: $probeLeft, right: $probeRight, sought: $probeSought, target: $probeTarget, latestTarget: $probeLatestTarget, key: $probeKey";
-  const prelude = `import { createFileSensors as $probesOfFile } from ${JSON.stringify(SENSOR_RUNTIME.href)}; const { ${names} } = $probesOfFile(${sensors.count});`;
+  const prelude = `import { createFileAuditSensors as $probesOfFile } from ${JSON.stringify(SENSOR_RUNTIME.href)}; const { ${names} } = $probesOfFile(${sensors.count});`;
   const start = code.startsWith("#!") ? code.indexOf("\n") + 1 : 0;
   const insertions = [[start, prelude] as const, ...sensors.insertions].sort(([a], [b]) => a - b);
   return applyTextInsertions({ code, mappings }, insertions);

@@ -20,6 +20,11 @@ function asks(call: () => unknown): boolean {
   return pendingModelCodeReports.wantsAudit;
 }
 
+test("An instrumented module imports the function that makes its sensors", () => {
+  const { code } = instrumentModule({ code: "", mappings: "" });
+  expect(code).toContain(`import { ${createFileAuditSensors.name} as `);
+});
+
 test.each([
   "(x) => { if (x > 1) x++; return x; }",
   "(x) => { if (x < 2) return false; return x; }",
