@@ -9,9 +9,11 @@ import importlib.util
 import os
 import sys
 from collections.abc import Iterator
+from pathlib import Path
 from types import ModuleType
+from typing import Any
 
-from ..sources import code_files, file_of, files_below, is_users
+from ..sources import code_files, file_of, files_below, is_module, is_users
 from .callers import is_own
 
 
@@ -51,6 +53,7 @@ def advice_on_missing(name: str, module: ModuleType) -> str:
 def list_code_files(file: str) -> dict[str, str]:
     """As `code_files`, and with the modules that the user's own files import later, within a function."""
     files = {**code_files(), os.path.relpath(file, import_root_of(file)): file}
+    files.update(_files_of_own_namespaces())
     unread = list(files.values())
     seen = set(sys.modules)
     while unread:
@@ -65,6 +68,24 @@ def list_code_files(file: str) -> dict[str, str]:
     return files
 
 
+def record_settings_files(file: str) -> set[str]:
+    """Returns a set that from now on gains each file of the user's project that is opened, apart from modules."""
+    root = Path(import_root_of(file)).resolve()
+    project = next((folder for folder in [root, *root.parents] if (folder / ".git").exists()), root)
+    opened: set[str] = set()
+
+    def audit(event: str, arguments: tuple[Any, ...]) -> None:
+        if event != "open" or isinstance(arguments[0], int):
+            return
+        path = os.path.realpath(os.fsdecode(arguments[0]))
+        is_code = path.endswith((".py", ".pyc"))
+        if not is_code and Path(path).is_relative_to(project) and is_own(path) and os.path.isfile(path):
+            opened.add(path)
+
+    sys.addaudithook(audit)
+    return opened
+
+
 def list_preloadable_modules(packages: frozenset[str]) -> list[str]:
     """The loaded modules of these packages and of the standard library."""
     return [
@@ -76,6 +97,15 @@ def list_preloadable_modules(packages: frozenset[str]) -> list[str]:
 
 def _is_standard(name: str, file: str | None) -> bool:
     return file is not None and not is_users(file) and name.partition(".")[0] not in ("muchado", "__main__")
+
+
+def _files_of_own_namespaces() -> Iterator[tuple[str, str]]:
+    """The modules in the user's loaded packages that have no `__init__.py`."""
+    for name, module in list(sys.modules.items()):
+        if "." not in name and is_module(module) and file_of(module) is None:
+            for folder in vars(module).get("__path__", []):
+                if is_own(folder) and os.path.isdir(folder):
+                    yield from files_below(folder, name)
 
 
 def _imported_names(path: str) -> Iterator[str]:

@@ -8,6 +8,7 @@ from __future__ import annotations
 import _posixsubprocess
 import asyncio
 import contextlib
+import multiprocessing.pool
 import os
 import signal
 import sys
@@ -61,6 +62,7 @@ def install_guards(environment: Mapping[str, str]) -> None:
     replace_attributes(_posixsubprocess, fork_exec=lambda *_: refuse_io("starts a process"))
     replace_attributes(signal, alarm=_refuse_alarm, setitimer=_refuse_alarm)
     replace_attributes(asyncio.BaseEventLoop, run_forever=_refuse_loop, run_until_complete=_refuse_loop)
+    replace_attributes(multiprocessing.pool.Pool, __init__=_refuse_pool)
     # Packages look for optional libraries as they load, and on Linux that search starts programs.
     with contextlib.suppress(ImportError):
         import ctypes.util
@@ -89,6 +91,11 @@ def _check_open(file: Any, flags: int, credentials: list[str]) -> None:
 
 def _refuse_alarm(*_arguments: object) -> NoReturn:
     scheduler.refuse("sets an alarm", "Signals do not follow the model's clock: use threading.Timer")
+
+
+def _refuse_pool(*_arguments: object, **_named: object) -> NoReturn:
+    advice = "Even its pool of threads waits on a real pipe: use concurrent.futures.ThreadPoolExecutor"
+    scheduler.refuse("starts a pool of multiprocessing", advice)
 
 
 def _refuse_loop(*_arguments: object) -> NoReturn:

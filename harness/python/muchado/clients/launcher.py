@@ -18,7 +18,7 @@ from ..launcher import take_standard_streams
 from ..sources import is_installed, pin_sources, set_import_path
 from .caches import cache_compiled_modules, cache_service_models
 from .callers import SDK_PACKAGES
-from .code import import_root_of, list_code_files, list_preloadable_modules
+from .code import import_root_of, list_code_files, list_preloadable_modules, record_settings_files
 from .guards import install_guards
 from .running import Input, InputSource, RunningClient
 from .scheduler import scheduler
@@ -108,6 +108,7 @@ class _Listing:
     def __init__(self, plan: Any, replies: BinaryIO) -> None:
         self._plan = plan
         self._replies = replies
+        self._settings = record_settings_files(plan["code"])
 
     def exchange(self, reply: Mapping[str, object]) -> list[Input]:
         found = list_code_files(self._plan["code"])
@@ -116,7 +117,8 @@ class _Listing:
         ]
         shared = SDK_PACKAGES | frozenset(self._plan["shared"])
         imported_later = sorted(shared & {name.partition("/")[0] for name in found})
-        self.finish({"files": files, "preloaded": [*list_preloadable_modules(shared), *imported_later]})
+        preloaded = [*list_preloadable_modules(shared), *imported_later]
+        self.finish({"files": files, "settings": sorted(self._settings), "preloaded": preloaded})
 
     def finish(self, reply: Mapping[str, Any]) -> NoReturn:
         if "outcomes" in reply:

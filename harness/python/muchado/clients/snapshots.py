@@ -11,6 +11,7 @@ import contextlib
 import json
 import os
 import socket
+import stat
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from os import fork
@@ -22,6 +23,8 @@ from .scheduler import scheduler
 
 _MAX_SNAPSHOTS = 64
 """Each takes a few megabytes of its own."""
+
+_STANDARD_ERROR = 2
 
 _DEATH = "the client's process has ended, or it hangs where Muchado cannot see, as in an extension in C"
 
@@ -113,6 +116,7 @@ class SnapshotProcess:
 
     def exchange(self, reply: Mapping[str, object]) -> list[Input]:
         can_fork = not scheduler.has_other_threads
+        positions = _file_positions()
         try:
             _write_message(self._channel, {**reply, "canFork": can_fork, "misses": cache.take_misses()})
             while descriptors := socket.recv_fds(self._channel, 1, 1)[1]:
@@ -126,6 +130,9 @@ class SnapshotProcess:
                 message = _read_message(self._channel)
                 if message is None:
                     break
+                # Forks share the position in a file, so another one may have moved it.
+                for descriptor, position in positions.items():
+                    os.lseek(descriptor, position, os.SEEK_SET)
                 inputs: list[Input] = message["inputs"]
                 return inputs
         except OSError:
@@ -145,6 +152,17 @@ class SnapshotProcess:
             while True:
                 os.wait()
         os._exit(0)
+
+
+def _file_positions() -> dict[int, int]:
+    """By its descriptor, the position in each file that the client has open."""
+    positions = {}
+    for descriptor in map(int, os.listdir("/dev/fd")):
+        # The descriptor that has listed the folder is closed by now.
+        with contextlib.suppress(OSError):
+            if descriptor > _STANDARD_ERROR and stat.S_ISREG(os.fstat(descriptor).st_mode):
+                positions[descriptor] = os.lseek(descriptor, 0, os.SEEK_CUR)
+    return positions
 
 
 def _reap_ended_forks() -> None:

@@ -8,8 +8,10 @@ from __future__ import annotations
 
 import os
 import platform
+import queue
 import random
 import socket
+import threading
 import uuid
 from typing import Any
 
@@ -84,8 +86,14 @@ identity = Identity()
 
 def replace_client_world() -> None:
     replace_clocks(clock)
+    # These two have loaded already, and keep the real clock for their timeouts under names of their own.
+    replace_attributes(threading, _time=clock.seconds)
+    replace_attributes(queue, time=clock.seconds)
     _replace_chance()
-    replace_attributes(os, getpid=identity.pid)
+    system, _host_name, *versions = os.uname()
+    replace_attributes(
+        os, getpid=identity.pid, uname=lambda: os.uname_result((system, identity.host_name(), *versions))
+    )
     replace_attributes(platform, node=identity.host_name)
     # The real one starts a program.
     replace_attributes(platform.uname_result, processor="")

@@ -43,6 +43,8 @@ interface ClientLoadPlan extends Pick<ClientCodeOptions, "code" | "env" | "share
 /** What the kit finds by loading the code. */
 interface CodeListing {
   readonly files: readonly CodeFile[];
+  /** The paths of the user's other files that the code reads as it loads. */
+  readonly settings: readonly string[];
   /** The modules to import once, before any client exists. */
   readonly preloaded: readonly string[];
 }
@@ -77,11 +79,17 @@ function build(options: ClientCodeOptions): BuiltProgram {
   };
   const planFile = join(folder, "plan.json");
   writeAtomically(planFile, JSON.stringify(plan));
-  const { files, preloaded } = listCode(interpreter, planFile, basename(code));
+  const { files, settings, preloaded } = listCode(interpreter, planFile, basename(code));
   const texts = textsOf([code, ...pathsOf(files.filter(isOwn))]);
   writeAtomically(planFile, JSON.stringify({ ...plan, texts, preloaded, files: pathsOf(files) }));
 
-  const digest = digestOfCode(files.filter(isPython), [basename(code), replaced[code], options.env, shared]);
+  const digest = digestOfCode(
+    [
+      ...files.filter(isPython),
+      ...settings.map((path) => ({ name: basename(path), path, isInstalled: false })),
+    ],
+    [basename(code), replaced[code], options.env, shared],
+  );
   const machinery = [...sourceFilesBelow(PYTHON_KIT), ...pathsOf(files.filter((file) => !isPython(file)))];
   return {
     command: interpreter.commandFor(...LAUNCH, "serve", planFile),
@@ -90,7 +98,7 @@ function build(options: ClientCodeOptions): BuiltProgram {
     folder: interpreter.folder,
     digest,
     executableDigest: digestOfBuildInputs(PYTHON_KIT, machinery, [digest, interpreter.version]),
-    files: editableFilesOf(files, installations),
+    files: [...editableFilesOf(files, installations), ...settings],
     assumptions: [assumptionText("client-python-sdk"), assumptionText("client-python-threads")],
   };
 }

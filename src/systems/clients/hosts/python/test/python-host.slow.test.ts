@@ -67,7 +67,7 @@ describe.skipIf(lacksPython)("a client in Python", () => {
   test("draws the same ids and numbers in every replay, and others than the next client", () => {
     const [first, again, other] = [1, 1, 2].map((id) => endOf(probe, [call("draw")], id) as unknown[]);
     expect(again).toEqual(first);
-    expect(other!.filter((drawn) => !first!.includes(drawn))).toHaveLength(7);
+    expect(other!.filter((drawn) => !first!.includes(drawn))).toHaveLength(8);
   });
 
   test("sleeps on a timer, and reads the model's clock", () => {
@@ -75,6 +75,20 @@ describe.skipIf(lacksPython)("a client in Python", () => {
       { timers: [{ id: 0, delay: 70 }] },
       { ended: { value: [946_684_801.5, "2000-01-01T00:00:01.500000+00:00"] }, readsClock: true },
     ]);
+  });
+
+  test.for(["queue", "semaphore", "condition"])("gives up waiting for a %s when its time is over", (what) => {
+    expect(outcomesOf(probe, [call("wait_in_vain", what), timer(0, 2000)])).toEqual([
+      { timers: [{ id: 0, delay: 2000 }], readsClock: true },
+      { ended: { value: false }, readsClock: true },
+    ]);
+  });
+
+  test("goes on at its own position in an open file, whatever another history has read", () => {
+    const upload = call("upload_in_parts", writeClientFiles({ "parts.txt": "abc" }));
+    outcomesOf(probe, [upload]);
+    const secondParts = [1, 2].map((reply) => outcomesOf(probe, [upload, methodReply(reply)])[1]!.requests);
+    expect(secondParts).toMatchObject(Array(2).fill([{ request: { args: ["b"] } }]));
   });
 
   test("logs and prints without reading the clock", () => {
@@ -162,6 +176,7 @@ describe.skipIf(lacksPython)("what goes wrong in a client in Python", () => {
       "return_object",
       /^the result of `return_object` must be plain data: it has a value of the type object$/,
     ],
+    ["map_in_pool", /^the client starts a pool of multiprocessing at probe.py:\d+\. .*ThreadPoolExecutor$/],
     ["gathr", /^probe.py has no public function `gathr`; did you mean gather\?$/],
   ] as const)("a call of %s is refused with the reason", ([operation, message]) => {
     expect(() => outcomesOf(probe, [call(operation)])).toThrow(message);
@@ -241,6 +256,26 @@ describe.skipIf(lacksPython)("the code of a client in Python", () => {
     writeFileSync(join(dirname(code), "../later.py"), "VALUE = 2");
     expect(endOf(host, [call("run")])).toEqual([expect.any(String), 1]);
     expect(hostOf(code).prepare().digest).not.toBe(digest);
+  });
+
+  test("a function can import from a folder without `__init__.py` of which another module is loaded", () => {
+    const code = writeClientFiles({
+      "a.py": "from app import first\ndef run():\n  from app import second\n  return second.VALUE",
+      "app/first.py": "",
+      "app/second.py": "VALUE = 2",
+    });
+    expect(endOf(hostOf(code), [call("run")])).toBe(2);
+  });
+
+  test("its digest covers a file of settings that it reads as it loads", () => {
+    const code = writeClientFiles({
+      "a.py": 'import pathlib\nTTL = pathlib.Path(__file__).with_name("ttl.txt").read_text()',
+      "ttl.txt": "10",
+    });
+    const before = hostOf(code).prepare();
+    writeFileSync(join(dirname(code), "ttl.txt"), "20");
+    expect(hostOf(code).prepare().digest).not.toBe(before.digest);
+    expect(before.files.map((file) => basename(file))).toEqual(["a.py", "ttl.txt"]);
   });
 
   test("a module of its own that it imports by a computed name is refused", () => {
