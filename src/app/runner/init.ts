@@ -3,6 +3,7 @@
 import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, rmSync } from "node:fs";
 import { dirname, isAbsolute, join, posix, relative, sep } from "node:path";
 import { writeAtomically } from "../../base/atomic-write.ts";
+import { didYouMean } from "../../base/suggestion.ts";
 import { throwIfDiskFull, writeFailureOf } from "../../base/write-error.ts";
 import { packageFolder } from "../../modelling/model/stack.ts";
 import { makeFolder } from "./files/make-folder.ts";
@@ -151,4 +152,28 @@ function isTaken(path: string): boolean {
     // A file stands where a folder above it would be.
     return true;
   }
+}
+
+/** Other usual names of the kinds. */
+const SYNONYMS = new Map([
+  ["js", "javascript"],
+  ["ts", "javascript"],
+  ["typescript", "javascript"],
+  ["golang", "go"],
+  ["jvm", "java"],
+  ["py", "python"],
+  ["ado", "application"],
+  ["clients", "client"],
+  ["dynamodb", "client"],
+  ["boto3", "python-client"],
+]);
+
+/** @throws UsageError */
+export function templateKindNamed(word: string): TemplateKind {
+  const kinds = Object.keys(PROJECT_TEMPLATES) as TemplateKind[];
+  const name = word.toLowerCase();
+  const kind = kinds.find((one) => one === (SYNONYMS.get(name) ?? name));
+  if (kind !== undefined) return kind;
+  const advice = didYouMean(name, kinds) ?? `the kinds are ${kinds.join(", ")}`;
+  throw new UsageError(`there is no kind of project named ${word}; ${advice}`);
 }

@@ -1,45 +1,22 @@
 /** `muchado init`: writes a small working project into the current folder, and prints the next command. */
 
-import { didYouMean } from "../../../base/suggestion.ts";
 import {
   PROJECT_TEMPLATES,
   type ProjectTemplate,
   type TemplateKind,
+  templateKindNamed,
   writeTemplate,
 } from "../../runner/init.ts";
-import { UsageError } from "../../runner/process/usage-error.ts";
 import type { RawArguments } from "../options/command-line.ts";
 import { print } from "../output/streams.ts";
 
 const KINDS = Object.keys(PROJECT_TEMPLATES) as TemplateKind[];
 
-/** Other usual names of the kinds. */
-const SYNONYMS = new Map([
-  ["js", "javascript"],
-  ["ts", "javascript"],
-  ["typescript", "javascript"],
-  ["golang", "go"],
-  ["jvm", "java"],
-  ["py", "python"],
-  ["ado", "application"],
-  ["clients", "client"],
-  ["dynamodb", "client"],
-  ["boto3", "python-client"],
-]);
-
 /** Without a kind, it lists them.  @returns the exit code.  @throws UsageError */
 export function initCommand(typed: RawArguments): number {
   const [word] = typed.targets;
-  print(word === undefined ? kindsText() : startProject(kindNamed(word)));
+  print(word === undefined ? kindsText() : startProject(templateKindNamed(word)));
   return 0;
-}
-
-function kindNamed(word: string): TemplateKind {
-  const name = word.toLowerCase();
-  const kind = KINDS.find((one) => one === (SYNONYMS.get(name) ?? name));
-  if (kind !== undefined) return kind;
-  const advice = didYouMean(name, KINDS) ?? `the kinds are ${KINDS.join(", ")}`;
-  throw new UsageError(`there is no kind of project named ${word}; ${advice}`);
 }
 
 function kindsText(): string {
