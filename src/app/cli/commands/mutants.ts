@@ -18,9 +18,11 @@ import {
 } from "../../../verdicts/gate/mutants.ts";
 import { outcomeExitCode } from "../../../verdicts/gate/outcome.ts";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
+import type { MutantBatchSharer } from "../../runner/mutants/mutant-batches.ts";
 import { type MutantGenerationPlan, planMutantGeneration } from "../../runner/mutants/plan-generation.ts";
 import { tryGeneratedMutants } from "../../runner/mutants/try-generated.ts";
 import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
+import type { CheckSettings } from "../../runner/plan/settings.ts";
 import { runExitingOnInterrupt, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { executeRunPlan } from "../../runner/run/carry-out.ts";
@@ -38,6 +40,8 @@ export async function mutantsCommand(typed: RawArguments, loadCatalog: LoadCatal
   const stray = ["bound", "faults", "property"].find((option) => typed.values(option).length > 0);
   if (stray !== undefined)
     throw new UsageError(`--${stray} needs --generate: a known mutant has its own settings`);
+  if (typed.value("queue") !== undefined)
+    throw new UsageError("--queue needs --generate; `muchado ci --shard` splits known mutants");
   const interrupts = watchForInterrupts();
   const options = checkOptions(typed);
   const chosen = chosenMutants(await loadCatalog(), options.targets);
@@ -98,6 +102,8 @@ async function generateMutants(typed: RawArguments, loadCatalog: LoadCatalog): P
   const planned: MutantGenerationPlan[] = [];
   for (const name of new Set(options.targets))
     planned.push(await runExitingOnInterrupt(() => planMutantGeneration(name, options, loadCatalog)));
+  const url = typed.value("queue");
+  const sharers = url === undefined ? [] : await sharersOf(planned, options, url);
   const { signal } = watchForInterrupts();
   const display = new TerminalProgress(process.stderr, options.isQuiet);
   const text = {
@@ -107,11 +113,24 @@ async function generateMutants(typed: RawArguments, loadCatalog: LoadCatalog): P
   };
   const mutantStepSeconds = readSeconds(typed, "step-seconds");
   const all: MutationTestResult[] = [];
-  for (const generation of planned) {
-    all.push(await tryGeneratedMutants(generation, { ...options, mutantStepSeconds, display, signal }));
+  for (const [i, generation] of planned.entries()) {
+    const settings = { ...options, mutantStepSeconds, display, signal, shareBatches: sharers[i] };
+    all.push(await tryGeneratedMutants(generation, settings));
     if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedMutantsText(all.at(-1)!, text));
     if (signal.aborted) break;
   }
   if (options.isJson) print(jsonText(generatedMutantsDocument(all)));
   return mutationTestExitCode(all);
+}
+
+/** Prepares the mutants of each target for sharing with the workers of a queue.  @throws UsageError if there is no server */
+async function sharersOf(
+  planned: readonly MutantGenerationPlan[],
+  options: CheckSettings,
+  url: string,
+): Promise<MutantBatchSharer[]> {
+  const { QueueServer } = await import("../../runner/queue/server.ts");
+  const { planDistributedMutants } = await import("../../runner/queue/lead-mutants.ts");
+  const server = await runExitingOnInterrupt(() => QueueServer.connect("--queue", url));
+  return planned.map((generation) => planDistributedMutants(generation, options, server));
 }

@@ -1,4 +1,4 @@
-/** `muchado worker`: joins the simulations, searches and sweeps of a queue, one after another. */
+/** `muchado worker`: joins the runs of a queue, one after another. */
 
 import { hostname } from "node:os";
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";

@@ -180,12 +180,12 @@ export const commandDeclarations = {
     },
   },
   worker: {
-    about: "work on every `simulate --queue` and `check --queue` of the same server, until interrupted",
+    about: "work for every command with the same `--queue`, until interrupted",
     options: {
       queue: textOption("URL", "the address of a Redis server, such as redis://127.0.0.1:6379"),
       workers: searchOptionDeclarations.workers,
       "max-memory": searchOptionDeclarations["max-memory"],
-      quiet: flagOption("do not print which jobs it joins"),
+      quiet: flagOption("do not print which runs it joins"),
     },
   },
   mutants: {
@@ -197,6 +197,7 @@ export const commandDeclarations = {
       bound: textOption("NAME=N", "with --generate, set a bound of the target (repeatable)"),
       faults: textOption("NAME=N,…", "with --generate, how often each fault can happen (repeatable)"),
       property: textOption("NAME", "with --generate, check this property only (repeatable)"),
+      queue: queueOption("the mutants of --generate"),
       ...searchOptionDeclarations,
       "max-states": textOption("N", "stop each search after this many states"),
       "max-seconds": textOption(

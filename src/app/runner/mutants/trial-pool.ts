@@ -38,6 +38,9 @@ export interface MutantTrialPoolOptions extends MutantTrialLimits {
 /** A trial stops an endless step by itself, and on a busy machine it waits longer for that. */
 const SPARE_SECONDS = 20;
 
+/** Far more than a trial takes, and little enough for many threads to reserve. */
+const MAX_BYTES_PER_WORKER = 2 ** 30;
+
 /** Starting a thread costs about as much as a few quick trials. */
 const MAX_BATCH = 24;
 
@@ -47,7 +50,7 @@ export async function runMutantTrials(
   { workers, signal, onProgress, maxBytes, stepSeconds }: MutantTrialPoolOptions,
 ): Promise<(MutantTrialResult | undefined)[]> {
   const threads = Math.min(workers, planned.length);
-  const limits = { maxBytes: maxBytes / threads, stepSeconds };
+  const limits = { maxBytes: Math.min(maxBytes, workers * MAX_BYTES_PER_WORKER) / threads, stepSeconds };
   const results = new Map<number, MutantTrialResult>();
   let taken = 0;
   const work = async (): Promise<void> => {

@@ -26,24 +26,33 @@ import {
   type MutantSearch,
 } from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
-import {
-  type ListedMutant,
-  listClientMutants,
-  listProgramMutants,
-  listScriptMutants,
-  type MutantList,
-} from "./list-mutants.ts";
+import type { ListedMutant, MutantList } from "./list-mutants.ts";
 import { type FunctionCoverage, measureCoverage, NO_COVERAGE } from "./measure-coverage.ts";
-import { type ModelScripts, readModelScripts } from "./model-scripts.ts";
+import type { ModelScripts } from "./model-scripts.ts";
+import {
+  describeMutantList,
+  localMutantBatchPool,
+  type MutantBatchPool,
+  type MutantBatchSharer,
+  runTrialsInBatches,
+} from "./mutant-batches.ts";
+import { readMutantSource } from "./mutant-source.ts";
 import type { MutantGenerationPlan } from "./plan-generation.ts";
 import type { MutantTrialSearch } from "./trial.ts";
-import { type MutantTrialFactory, type MutantTrialRunner, runMutantTrials } from "./trial-pool.ts";
+import {
+  type MutantTrialFactory,
+  type MutantTrialPoolOptions,
+  type MutantTrialRunner,
+  runMutantTrials,
+} from "./trial-pool.ts";
 
 export interface MutantGenerationSettings extends Pick<CheckSettings, "workers" | "limits" | "stepSeconds"> {
   readonly mutantStepSeconds?: number | undefined;
   readonly display: ProgressDisplay;
   /** Aborted by an interrupt, or with the reason `"time"`. */
   readonly signal: AbortSignal;
+  /** Set if the workers of a queue try mutants too. */
+  readonly shareBatches?: MutantBatchSharer | undefined;
 }
 
 /** A mutant may have many more states than its target, for instance without a guard. */
@@ -51,9 +60,6 @@ const ownStates = (states: number): number => Math.max(200_000, 10 * states);
 
 /** One step beyond, most targets have a few times their states. The upper limit keeps the search brief. */
 const statesBeyond = (states: number): number => Math.min(250_000, Math.max(20_000, 4 * states));
-
-/** Far more than a search within those limits takes, and little enough for many threads to reserve. */
-const MAX_BYTES_PER_WORKER = 2 ** 30;
 
 /** @throws UsageError if the target has no code to change */
 export async function tryGeneratedMutants(
@@ -65,18 +71,11 @@ export async function tryGeneratedMutants(
   const signal = AbortSignal.any([settings.signal, clock.signal]);
   const line = settings.display.begin(target);
   const seconds = (): number => (performance.now() - start) / 1000;
+  let pool: MutantBatchPool | undefined;
   try {
-    const theorems = plans.map(({ reference }) => reference.argument).filter(isTheoremLoadArguments);
-    // In a file that has both, the models of clients are left to a command that names one of them.
-    const clients = plans.every(({ instance }) => runsClientCode(instance))
-      ? listClientMutants(plans)
-      : undefined;
-    const files = theorems.length > 0 || clients ? undefined : readModelScripts(plans[0]!.file!);
-    const list = (coverage: FunctionCoverage): MutantList =>
-      requireMutants(
-        target,
-        clients ?? (files ? listScriptMutants(plans, files, coverage) : listProgramMutants(theorems)),
-      );
+    const source = readMutantSource(plans);
+    const { files } = source;
+    const list = (coverage: FunctionCoverage): MutantList => requireMutants(target, source.list(coverage));
     // The steps of a library run none of the model's code, and its check may take long. So it is refused before that.
     const needsCoverage = files !== undefined && !plans.every(({ instance }) => hasBlackBoxes(instance));
     let listed = needsCoverage ? undefined : list(NO_COVERAGE);
@@ -99,15 +98,20 @@ export async function tryGeneratedMutants(
     listed ??= list(coverage);
     const { mutants, unchanged } = listed;
     const hasForeignCode =
-      !clients && plans.some(({ instance }) => foreignCodeDigestsIn(instance.root).length > 0);
+      !source.isClientCode && plans.some(({ instance }) => foreignCodeDigestsIn(instance.root).length > 0);
+    pool = await settings.shareBatches?.(
+      await describeMutantList(plans, source, coverage, mutants),
+      localMutantBatchPool(plans, mutants, { threads: settings.workers, maxBytes: settings.limits.maxBytes }),
+    );
     return result({
-      ...(await trials.judge(mutants)),
+      ...(await trials.judge(mutants, pool)),
       ...(unchanged.length > 0 && { unchanged }),
       ...(hasForeignCode && { hasForeignCode }),
     });
   } finally {
     clock.stop();
     line.end();
+    await pool?.close();
   }
 }
 
@@ -158,19 +162,32 @@ class Trials {
     return measureCoverage(files, searches, this.#run);
   }
 
-  /** The fates of those mutants that compile. */
+  /** The fates of those mutants that compile.  @param pool tries them, in place of this process's threads */
   async judge(
     listed: readonly ListedMutant[],
+    pool: MutantBatchPool | undefined,
   ): Promise<Pick<MutationTestResult, "mutants" | "failingBeyond">> {
+    const tryMutants = (
+      mutants: readonly ListedMutant[],
+      attempts: readonly MutantSearch[],
+      what: string,
+    ) => {
+      if (pool === undefined) return this.#try(mutants, attempts, what);
+      const trials = mutants.map((mutant) => ({
+        mutant: listed.indexOf(mutant),
+        searches: reaching(mutant, attempts).map(withoutReference),
+      }));
+      return runTrialsInBatches(pool, trials, this.#optionsFor(trials.length, what));
+    };
     const own = this.#atOwnBounds();
-    const results = await this.#try(listed, own, "mutants tried");
+    const results = await tryMutants(listed, own, "mutants tried");
     const judged = new Map<ListedMutant, MutantJudgement>();
     for (const [i, mutant] of listed.entries())
       if (results[i]?.kind !== "invalid")
         judged.set(mutant, judgeMutantAtOwnBounds(reaching(mutant, own), results[i]));
     const passing = listed.filter((mutant) => judged.get(mutant)?.fate === "survives");
     const { beyond, failingBeyond } = await this.#tryTarget(passing.length > 0 ? this.#beyond() : []);
-    const further = await this.#try(passing, beyond, "mutants tried at larger bounds");
+    const further = await tryMutants(passing, beyond, "mutants tried at larger bounds");
     for (const [i, mutant] of passing.entries())
       judged.set(mutant, judgeMutantAtLargerBounds(reaching(mutant, beyond), further[i], mutant));
     const mutants = [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
@@ -231,12 +248,14 @@ class Trials {
     });
   }
 
-  readonly #run: MutantTrialRunner = (trials, what) => {
+  readonly #run: MutantTrialRunner = (trials, what) =>
+    runMutantTrials(trials, this.#optionsFor(trials.length, what));
+
+  #optionsFor(trials: number, what: string): MutantTrialPoolOptions {
     const { workers, signal, mutantStepSeconds: stepSeconds = MUTANT_STEP_SECONDS, limits } = this.#settings;
-    const maxBytes = Math.min(limits.maxBytes, workers * MAX_BYTES_PER_WORKER);
-    const onProgress = (done: number): void => this.#show(`${done} of ${trials.length} ${what}`);
-    return runMutantTrials(trials, { workers, signal, stepSeconds, maxBytes, onProgress });
-  };
+    const onProgress = (done: number): void => this.#show(`${done} of ${trials} ${what}`);
+    return { workers, signal, stepSeconds, maxBytes: limits.maxBytes, onProgress };
+  }
 }
 
 const fixedPartsOfSearch = ({ reference, properties, instance }: PlannedRun) => ({
@@ -247,6 +266,11 @@ const fixedPartsOfSearch = ({ reference, properties, instance }: PlannedRun) => 
 
 const searchesOf = (attempts: readonly MutantSearch[]): MutantTrialSearch[] =>
   attempts.map(({ search }) => search);
+
+const withoutReference = ({ plan, search: { reference: _, ...search } }: MutantSearch) => ({
+  ...search,
+  plan,
+});
 
 const reaching = (mutant: ListedMutant, attempts: readonly MutantSearch[]): MutantSearch[] =>
   attempts.filter(({ plan }) => mutant.isReachedBy(plan));

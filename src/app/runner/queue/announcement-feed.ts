@@ -1,4 +1,4 @@
-/** A worker's list of the simulations, searches and sweeps that are announced at a server. */
+/** A worker's list of the runs that are announced at a server. */
 
 import { once } from "node:events";
 import { ANNOUNCEMENT_CHANNEL, type DistributedRunAnnouncement, readAnnouncement } from "./announcement.ts";

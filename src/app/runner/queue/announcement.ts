@@ -1,5 +1,5 @@
 /**
- * Announces a simulation, a search or a sweep to workers, and lets them verify that they have the same model. Models are named
+ * Announces a run to workers, and lets them verify that they have the same model. Models are named
  * and never sent, so a worker runs only the code in its own folder.
  */
 
@@ -15,6 +15,7 @@ import { escapeUnprintable } from "../../../reports/text/printable.ts";
 import type { IdGroup } from "../../../search/explore/reduce/symmetry.ts";
 import type { SimulationOptions } from "../../../search/simulate/simulation.ts";
 import { STRATEGIES } from "../../../search/simulate/strategy.ts";
+import type { MutantListDescription } from "../mutants/mutant-batches.ts";
 import { MAX_MACHINES } from "../plan/defaults.ts";
 import { type PlannedRun, planRun } from "../plan/plan.ts";
 import { printRemark } from "../process/notices.ts";
@@ -39,13 +40,14 @@ export interface PortableRunDescription {
   readonly stepSeconds: number;
 }
 
-export interface SimulationAnnouncement
-  extends PortableRunDescription,
-    Pick<SimulationOptions, "seed" | "strategy" | "steps"> {
+/** A run that is divided into jobs. */
+interface RunWithJobs extends PortableRunDescription {
   readonly id: string;
-  /** The database that has its batches. All databases of a server share its channels. */
+  /** The database that has its jobs. All databases of a server share its channels. */
   readonly database?: number;
 }
+
+export type SimulationAnnouncement = RunWithJobs & Pick<SimulationOptions, "seed" | "strategy" | "steps">;
 
 /** One attempt at a search. */
 export interface SearchAnnouncement extends PortableRunDescription {
@@ -60,17 +62,18 @@ export interface SearchAnnouncement extends PortableRunDescription {
 }
 
 /** Its bounds are the usual ones. Each task of the sweep has its own. */
-export interface SweepAnnouncement extends PortableRunDescription {
-  readonly id: string;
-  readonly isSweep: true;
-}
+type SweepAnnouncement = RunWithJobs & { readonly isSweep: true };
 
-export type DistributedRunAnnouncement = SimulationAnnouncement | SearchAnnouncement | SweepAnnouncement;
+/** Its bounds, faults and properties are those that the user gave, since its target may have several models. */
+export type MutantsAnnouncement = RunWithJobs & MutantListDescription;
 
-export function announcementKind(
-  announcement: DistributedRunAnnouncement,
-): "search" | "simulation" | "sweep" {
+export type JobsAnnouncement = SimulationAnnouncement | SweepAnnouncement | MutantsAnnouncement;
+
+export type DistributedRunAnnouncement = JobsAnnouncement | SearchAnnouncement;
+
+export function announcementKind(announcement: DistributedRunAnnouncement): string {
   if ("isSweep" in announcement) return "sweep";
+  if ("steppedFunctions" in announcement) return "mutation test";
   return "partitions" in announcement ? "search" : "simulation";
 }
 
@@ -116,7 +119,7 @@ export async function describeRunPortably(
 ): Promise<PortableRunDescription> {
   return {
     version: readToolVersion().version,
-    target: file === undefined ? target : pathFromWorkingDirectory(file) + target.slice(file.length),
+    target: portableTargetName(target, file),
     digest: await moduleDigest(origin),
     foreignCode: foreignCodeDigestsIn(instance.root),
     bounds: instance.bounds,
@@ -124,6 +127,11 @@ export async function describeRunPortably(
     properties,
     stepSeconds,
   };
+}
+
+/** @param file the beginning of `target`, if that names a file  @throws UsageError for a file outside of the working folder */
+export function portableTargetName(target: string, file: string | undefined): string {
+  return file === undefined ? target : pathFromWorkingDirectory(file) + target.slice(file.length);
 }
 
 /** A digest of the layout of states and the names of actions. The same code builds others if it reads files or the environment. */
@@ -164,6 +172,7 @@ const isWhole = ajv.compile<DistributedRunAnnouncement>({
     { required: ["seed", "strategy", "steps"] },
     { required: ["partitions", "shape", "groups", "habits"] },
     { required: ["isSweep"] },
+    { required: ["steppedFunctions"] },
   ],
   properties: {
     digest: { type: "string" },
@@ -178,6 +187,7 @@ const isWhole = ajv.compile<DistributedRunAnnouncement>({
     stepSeconds: { type: "number", exclusiveMinimum: 0 },
     partitions: { type: "integer", minimum: 1, maximum: MAX_MACHINES },
     isSweep: { const: true },
+    steppedFunctions: { type: "array", items: { type: "integer" } },
     shape: { type: "string" },
     groups: {
       type: "array",
@@ -207,12 +217,9 @@ export function readAnnouncement(
   return typeof over === "string" ? { over } : undefined;
 }
 
-/** Plans an announced run from this machine's files.  @throws UsageError if the model is missing or differs */
-export async function planAnnouncedRun(
-  announcement: DistributedRunAnnouncement,
-  loadCatalog: LoadCatalog,
-): Promise<PlannedRun> {
-  const { version, target: name, digest, bounds, faults, properties, stepSeconds } = announcement;
+/** @throws UsageError for a run of another version, or one that names files outside of the working folder */
+export function requireAcceptable(announcement: DistributedRunAnnouncement): void {
+  const { version, target: name } = announcement;
   const kind = announcementKind(announcement);
   const own = readToolVersion().version;
   if (version !== own)
@@ -224,6 +231,16 @@ export async function planAnnouncedRun(
   const file = modelFileOf(name);
   if (file !== undefined && !isBelow(file))
     throw new UsageError(`${name} is outside of the worker's folder, and only models in there are loaded`);
+}
+
+/** Plans an announced run from this machine's files.  @throws UsageError if the model is missing or differs */
+export async function planAnnouncedRun(
+  announcement: DistributedRunAnnouncement,
+  loadCatalog: LoadCatalog,
+): Promise<PlannedRun> {
+  requireAcceptable(announcement);
+  const { target: name, digest, bounds, faults, properties, stepSeconds } = announcement;
+  const kind = announcementKind(announcement);
   const targets = await findTargets(name, loadCatalog, { stepSeconds });
   const target = targets.find((one) => one.name === name) ?? targets[0]!;
   clearCodeCache();

@@ -4,11 +4,10 @@
  */
 
 import { randomUUID } from "node:crypto";
-import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { IdleSimulationThreads } from "../../../search/simulate/idle-threads.ts";
 import { type SimulationResult, simulateParallel } from "../../../search/simulate/simulate.ts";
 import { defaultStrategy } from "../../../search/simulate/strategy.ts";
-import type { SimulationTotal } from "../../../search/simulate/tally.ts";
+import { type RunRange, RunRangeTally, type SimulationTotal } from "../../../search/simulate/tally.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import type { SimulationSettings } from "../plan/settings.ts";
 import type {
@@ -16,13 +15,16 @@ import type {
   DistributedSimulationResult,
   DistributedSimulationRunner,
 } from "../run/simulate-one.ts";
-import { announceRunPeriodically, describeRunPortably, type SimulationAnnouncement } from "./announcement.ts";
-import { SimulationBatchQueue } from "./batch-list.ts";
-import { joinSimulation } from "./join-simulation.ts";
+import { describeRunPortably, type SimulationAnnouncement } from "./announcement.ts";
+import { JobQueue } from "./job-queue.ts";
 import type { QueueServer } from "./server.ts";
-import { SimulationBatches } from "./simulation-batches.ts";
+import { simulationPool } from "./task-pools.ts";
 
-const POLL_MILLISECONDS = 1000;
+/** Runs of one batch: a fraction of a second, for most models. */
+const BATCH_RUNS = 256;
+/** The most batches that are waiting or running at once. */
+const MAX_BATCHES = 500;
+const PROGRESS_MILLISECONDS = 1000;
 /** The time for repeating runs after the time limit. Each is quick, but the machine may be busy. */
 const LATE_MILLISECONDS = 10_000;
 
@@ -44,57 +46,44 @@ async function shareOut(
   plan: PlannedRun,
   options: SimulationSettings,
   server: QueueServer,
-  sharing: DistributedSimulationOptions,
-): Promise<DistributedSimulationResult> {
-  const idleThreads = new IdleSimulationThreads();
-  try {
-    const list = new SimulationBatchQueue(server, announcement.id);
-    const jobs = new SimulationBatches(list, options, plan.instance.transitions.length);
-    await gather(announcement, plan, { list, jobs, idleThreads, server, threads: options.workers }, sharing);
-    const again = runAgain(plan, announcement, idleThreads, sharing.signal);
-    return { result: await withPaths(jobs.tally.finish(), again, sharing.signal), workers: jobs.workers };
-  } finally {
-    await idleThreads.dismiss();
-  }
-}
-
-interface Gathering {
-  readonly list: SimulationBatchQueue;
-  readonly jobs: SimulationBatches;
-  readonly idleThreads: IdleSimulationThreads;
-  readonly server: QueueServer;
-  readonly threads: number;
-}
-
-/** Announces the simulation and works on its jobs, until the result is known or time is up. */
-async function gather(
-  announcement: SimulationAnnouncement,
-  plan: PlannedRun,
-  { list, jobs, idleThreads, server, threads }: Gathering,
   { signal, onProgress }: DistributedSimulationOptions,
-): Promise<void> {
-  const { id } = announcement;
-  const over = new AbortController();
-  await announceRunPeriodically(server, announcement, over.signal);
-  const tell = setInterval(() => {
-    void jobs.look();
-    onProgress(jobs.tally.runs, jobs.workers);
-  }, POLL_MILLISECONDS);
-  const own = joinSimulation(server, announcement, plan, {
-    by: { name: id, threads },
-    idleThreads,
-    signal: over.signal,
-  });
+): Promise<DistributedSimulationResult> {
+  const tally = new RunRangeTally(options.from, plan.instance.transitions.length);
+  const jobs = await JobQueue.open(server, announcement, simulationPool(plan, announcement, options.workers));
+  const decided = new AbortController();
+  const over = AbortSignal.any([signal, decided.signal]);
+  const batches = batchesOf(options, () => over.aborted || tally.hasFailed);
+  let workers = jobs.threads;
+  const askInTurn = async (): Promise<void> => {
+    for (const batch of batches) {
+      const report = await jobs.ask(batch, over).catch((error: Error) => {
+        server.lost.throwIfAborted();
+        throw new Error(`the runs from ${batch.from} on cannot be done: ${error.message}`);
+      });
+      if (report !== undefined) tally.add(report);
+      if (tally.isDecided) decided.abort();
+      workers = Math.max(workers, jobs.threads);
+    }
+  };
+  const progress = setInterval(() => onProgress(tally.runs, jobs.threads), PROGRESS_MILLISECONDS);
   try {
-    await Promise.race([jobs.run(), waitForAbort(AbortSignal.any([signal, server.lost]))]);
+    await Promise.all(Array.from({ length: MAX_BATCHES }, askInTurn));
   } finally {
-    clearInterval(tell);
-    over.abort();
-    await own;
-    await Promise.race([list.remove(), waitForAbort(server.lost)]);
+    clearInterval(progress);
+    decided.abort();
+    await jobs.close();
   }
   // A server that fell silent before the time was up has kept the workers' results back.
   if (signal.reason !== "interrupted") server.lost.throwIfAborted();
+  const idleThreads = new IdleSimulationThreads();
+  const again = runAgain(plan, announcement, idleThreads, signal);
+  const result = await withPaths(tally.finish(), again, signal).finally(() => idleThreads.dismiss());
+  return { result, workers };
+}
+
+function* batchesOf({ from, to }: RunRange, isEnough: () => boolean): Iterable<RunRange> {
+  for (let next = from; next < to && !isEnough(); next += BATCH_RUNS)
+    yield { from: next, to: Math.min(to, next + BATCH_RUNS) };
 }
 
 type Again = (run: number) => Promise<SimulationResult>;

@@ -1,30 +1,31 @@
-/** A worker of a queue: joins the simulations, searches and sweeps that are announced there, one after another. */
+/** A worker of a queue: joins the runs that are announced there, one after another. */
 
 import type { LoadCatalog } from "../../../modelling/model/catalog.ts";
 import { countWithNoun } from "../../../reports/text/figures.ts";
 import { escapeUnprintable } from "../../../reports/text/printable.ts";
-import { IdleSimulationThreads } from "../../../search/simulate/idle-threads.ts";
+import { listDescribedMutants, localMutantBatchPool } from "../mutants/mutant-batches.ts";
+import { planMutantGeneration } from "../mutants/plan-generation.ts";
 import type { PlannedRun } from "../plan/plan.ts";
 import { printRemark } from "../process/notices.ts";
+import type { TaskPool } from "../process/task-pool.ts";
 import { UsageError } from "../process/usage-error.ts";
-import type {
-  DistributedRunAnnouncement,
-  SearchAnnouncement,
-  SimulationAnnouncement,
-  SweepAnnouncement,
-} from "./announcement.ts";
+import { clearCodeCache } from "../targets/module-code.ts";
 import {
   announcementKind,
   DATABASE_MISMATCH_MESSAGE,
+  type DistributedRunAnnouncement,
+  type JobsAnnouncement,
+  type MutantsAnnouncement,
   planAnnouncedRun,
+  requireAcceptable,
+  type SearchAnnouncement,
   workerRefusalChannel,
 } from "./announcement.ts";
 import { AnnouncementFeed } from "./announcement-feed.ts";
-import type { WorkerIdentity } from "./batch-list.ts";
+import { type WorkerIdentity, workOnJobs } from "./job-worker.ts";
 import { joinSearch } from "./join-search.ts";
-import { joinSimulation } from "./join-simulation.ts";
-import { joinSweep } from "./join-sweep.ts";
 import type { QueueServer } from "./server.ts";
+import { scoutingPool, simulationPool } from "./task-pools.ts";
 
 export interface QueueWorker {
   readonly server: QueueServer;
@@ -40,53 +41,64 @@ export async function serveQueue(worker: QueueWorker, loadCatalog: LoadCatalog):
   const { server, by, ending, tell } = worker;
   const feed = await AnnouncementFeed.of(server);
   tell(
-    `waits for simulations, searches and sweeps at ${server.name} with ${countWithNoun(by.threads, "thread")}; Ctrl-C ends it`,
+    `waits for simulations, searches, sweeps and mutants at ${server.name} with ${countWithNoun(by.threads, "thread")}; Ctrl-C ends it`,
   );
   while (!ending.aborted) {
     const announcement = await feed.next(ending);
     if (announcement === undefined) break;
-    const plan = await planOrRefuse(announcement, loadCatalog, server, by);
-    if (plan === undefined) continue;
-    const over = feed.endOf(announcement.id);
-    if ("isSweep" in announcement) await sweep(announcement, plan, worker, over);
-    else if ("partitions" in announcement) await search(announcement, plan, worker);
-    else await simulate(announcement, plan, worker, over);
+    try {
+      if ("partitions" in announcement)
+        await search(announcement, await planAnnouncedRun(announcement, loadCatalog), worker);
+      else await takeJobs(announcement, loadCatalog, worker, feed.endOf(announcement.id));
+    } catch (error) {
+      if (!(error instanceof UsageError)) throw error;
+      refuse(announcement, error.message, server, by);
+    }
   }
 }
 
-async function sweep(
-  announcement: SweepAnnouncement,
-  plan: PlannedRun,
-  { server, by, maxBytes, ending, tell }: QueueWorker,
+/** @throws UsageError if this machine cannot do the same jobs */
+async function takeJobs(
+  announcement: JobsAnnouncement,
+  loadCatalog: LoadCatalog,
+  worker: QueueWorker,
   over: AbortSignal,
 ): Promise<void> {
-  tell(`takes part in the sweep of ${announcement.target}`);
-  const done = await joinSweep(server, announcement, plan, {
-    by,
-    maxBytes,
-    signal: AbortSignal.any([ending, over]),
-  });
-  tell(`did ${countWithNoun(done, "turn")} of the sweep of ${announcement.target}`);
+  const { server, by, ending, tell } = worker;
+  const { target, database = server.database } = announcement;
+  const pool = await poolFor(announcement, loadCatalog, worker);
+  if (database !== server.database) throw new UsageError(DATABASE_MISMATCH_MESSAGE);
+  const what = `the ${announcementKind(announcement)} of ${target}`;
+  tell(`takes part in ${what}${"seed" in announcement ? ` with seed ${announcement.seed}` : ""}`);
+  const signal = AbortSignal.any([ending, over]);
+  const done = await workOnJobs(server, announcement, pool, { name: by.name, signal });
+  tell(`did ${countWithNoun(done, "job")} of ${what}`);
 }
 
-async function simulate(
-  announcement: SimulationAnnouncement,
-  plan: PlannedRun,
-  { server, by, ending, tell }: QueueWorker,
-  over: AbortSignal,
-): Promise<void> {
-  const { target, seed, database = server.database } = announcement;
-  if (database !== server.database) return refuse(announcement, DATABASE_MISMATCH_MESSAGE, server, by);
-  tell(`takes part in the simulation of ${target} with seed ${seed}`);
-  const signal = AbortSignal.any([ending, over]);
-  const idleThreads = new IdleSimulationThreads();
-  let done = 0;
-  const onDone = (runs: number): void => {
-    done += runs;
-  };
-  await joinSimulation(server, announcement, plan, { by, idleThreads, signal, onDone });
-  await idleThreads.dismiss();
-  tell(`did ${countWithNoun(done, "run")} of ${target}`);
+async function poolFor(
+  announcement: JobsAnnouncement,
+  loadCatalog: LoadCatalog,
+  { by: { threads }, maxBytes }: QueueWorker,
+): Promise<TaskPool<unknown, unknown>> {
+  if ("steppedFunctions" in announcement) {
+    const { plans, mutants } = await planAnnouncedMutants(announcement, loadCatalog);
+    return localMutantBatchPool(plans, mutants, { threads, maxBytes });
+  }
+  const plan = await planAnnouncedRun(announcement, loadCatalog);
+  return "isSweep" in announcement
+    ? scoutingPool(plan, { threads, maxBytes, stepSeconds: announcement.stepSeconds })
+    : simulationPool(plan, announcement, threads);
+}
+
+async function planAnnouncedMutants(announcement: MutantsAnnouncement, loadCatalog: LoadCatalog) {
+  requireAcceptable(announcement);
+  const { target, bounds, faults, properties, stepSeconds } = announcement;
+  const options = { bounds, faults, properties, reductions: [], limits: { typed: [] }, stepSeconds };
+  const { plans } = await planMutantGeneration(target, options, loadCatalog);
+  clearCodeCache();
+  const mutants = await listDescribedMutants(plans, announcement);
+  if (mutants !== undefined) return { plans, mutants };
+  throw new UsageError(`the worker's ${target} has other mutants: bring both folders to the same state`);
 }
 
 async function search(
@@ -114,6 +126,7 @@ async function search(
   if (hasPartition) tell(`has left ${what}`);
 }
 
+/** Tells the user and the coordinator why this machine stays out of a run. */
 function refuse(
   announcement: DistributedRunAnnouncement,
   why: string,
@@ -126,20 +139,4 @@ function refuse(
     ),
   );
   server.say(workerRefusalChannel(announcement.id), { worker: name, why });
-}
-
-/** Plans an announced run. If this machine cannot run the same one, tells the user and the coordinator why. */
-async function planOrRefuse(
-  announcement: DistributedRunAnnouncement,
-  loadCatalog: LoadCatalog,
-  server: QueueServer,
-  by: WorkerIdentity,
-): Promise<PlannedRun | undefined> {
-  try {
-    return await planAnnouncedRun(announcement, loadCatalog);
-  } catch (error) {
-    if (!(error instanceof UsageError)) throw error;
-    refuse(announcement, error.message, server, by);
-    return undefined;
-  }
 }

@@ -1,9 +1,10 @@
-/** The connection to the Redis-compatible server through which machines share a simulation or a search. */
+/** The connection to the Redis-compatible server through which machines share a run. */
 
 import type { Redis } from "ioredis";
 import { waitForAbort } from "../../../search/explore/paths/interruptible.ts";
 import { ServiceError, UsageError } from "../process/usage-error.ts";
 import { parseQueueAddress, type QueueAddress, URL_ESCAPES_HINT } from "./address.ts";
+import { expireKeysOfScripts } from "./expiring-keys.ts";
 
 /** How long a server may be unreachable or silent. */
 const PATIENCE_SECONDS = 10;
@@ -38,6 +39,7 @@ export class QueueServer {
       new Client(url, { enableReadyCheck: false, disconnectTimeout: 100, ...options });
     const lasting = { lazyConnect: true, maxRetriesPerRequest: null, retryStrategy };
     [this.#speaker, this.#listener] = [this.#connection(lasting), this.#connection(lasting)];
+    expireKeysOfScripts(this.#speaker);
     this.#listener.on("message", (channel: string, text: string) => this.#hear(channel, text));
   }
 
@@ -75,6 +77,11 @@ export class QueueServer {
     return this.#lost.signal;
   }
 
+  /** How BullMQ reaches the server. Its check of the version needs INFO, which a server may deny. */
+  get bullOptions(): { connection: Redis; prefix: string; skipVersionCheck: true } {
+    return { connection: this.#speaker, prefix: this.prefix, skipVersionCheck: true };
+  }
+
   /** Why a connection has ended. */
   get goneError(): Error {
     return this.lost.aborted ? this.lost.reason : new ServiceError(`${this.name} went away`);
@@ -85,7 +92,7 @@ export class QueueServer {
     if (!isReply(error)) return error;
     // A transaction says only that one of its commands failed.
     const { message } = (error as { previousErrors?: Error[] }).previousErrors?.[0] ?? error;
-    const what = message.startsWith("OOM") ? "is full: raise its maxmemory" : "refuses a command";
+    const what = /\bOOM\b/.test(message) ? "is full: raise its maxmemory" : "refuses a command";
     return new ServiceError(`${this.name} ${what} (${message})`);
   }
 
@@ -97,15 +104,25 @@ export class QueueServer {
     try {
       return this.lost.aborted ? undefined : await commands(redis);
     } catch (error) {
-      // A server that has restarted is back soon.
-      if (isReply(error) && !error.message.startsWith("LOADING"))
-        this.#giveUp(this.explained(error) as Error);
+      this.noteError(error);
       return undefined;
     }
   }
 
-  /** Publishes a message on a channel. */
-  say(channel: string, message: object): Promise<unknown> {
+  /** Waits for work of BullMQ, or until the server is lost: commands that wait for a connection to come back never fail. */
+  async waitFor(work: Promise<unknown>): Promise<void> {
+    const ended = new AbortController();
+    void work.catch(this.noteError).then(() => ended.abort());
+    await waitForAbort(AbortSignal.any([ended.signal, this.lost]));
+  }
+
+  /** Gives the server up if the error is its refusal of a command. One that is loading has restarted, and is back soon. */
+  readonly noteError = (error: unknown): void => {
+    if (isReply(error) && !error.message.startsWith("LOADING")) this.#giveUp(this.explained(error) as Error);
+  };
+
+  /** Publishes a message on a channel.  @returns how many listen to it */
+  say(channel: string, message: object): Promise<number | undefined> {
     return this.ask((redis) => redis.publish(`${this.prefix}:${channel}`, JSON.stringify(message)));
   }
 

@@ -2,40 +2,21 @@ import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test, vi } from "vitest";
 import { counting, expectRefused, folder, muchado } from "../../../cli/test/fixtures/command.ts";
+import { CHECK_WORDS, HOLDABLE_MODEL, hold } from "../fixtures/held-runs.ts";
 import { answerOf, start, startWorker } from "../fixtures/processes.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
 import { stranger } from "../fixtures/stranger.ts";
-
-/** Violated at depth 30. While there is a file named `hold-PID`, it keeps that process in level 20, and says so. */
-const model = counting({
-  top: 25,
-  first: 'import { existsSync, writeSync } from "node:fs"; const hold = "hold-" + process.pid;',
-  properties: `low: always((s) => {
-    const sum = s.hands.get(0) + s.hands.get(1);
-    if (sum === 20 && existsSync(hold)) writeSync(2, "held");
-    while (sum === 20 && existsSync(hold)) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 20);
-    return sum < 30;
-  })`,
-});
-const check = ["check", "model.ts", "--workers", "1", "--step-seconds", "600", "--json"];
 
 /** The same search on one machine, which all tests compare with. */
 let alone: ReturnType<typeof muchado> | undefined;
 
 async function setUp() {
   const redis = await startRedis();
-  const cwd = folder({ "model.ts": model });
-  alone ??= muchado(check, { cwd: folder({ "model.ts": model }) });
+  const cwd = folder({ "model.ts": HOLDABLE_MODEL });
+  alone ??= muchado(CHECK_WORDS, { cwd: folder({ "model.ts": HOLDABLE_MODEL }) });
   const expected = answerOf(await alone);
   expect(expected).toMatchObject({ verdict: "violated", depth: 30 });
-  return { redis, cwd, expected, shared: [...check, "--queue", redis.url] };
-}
-
-/** Holds a process in level 20.  @returns the file whose removal frees it */
-function hold(cwd: string, pid: number): string {
-  const file = join(cwd, `hold-${pid}`);
-  writeFileSync(file, "");
-  return file;
+  return { redis, cwd, expected, shared: [...CHECK_WORDS, "--queue", redis.url] };
 }
 
 // Half of the time of these tests is waiting, and the other half keeps several processes busy.
@@ -67,12 +48,12 @@ describeWithRedis("a search on several machines", () => {
     const files = () => readdirSync(join(cwd, "saved"));
     const cut = await muchado([...shared, "--max-depth", "12", "--checkpoint", "saved"], { cwd });
     expect([cut.exitCode, files().length]).toEqual([2, 2]);
-    const part = [...check.slice(0, -1), "--resume", `saved/${files()[0]}`];
+    const part = [...CHECK_WORDS.slice(0, -1), "--resume", `saved/${files()[0]}`];
     await expectRefused(part, /the states are partition 1 of 2 there and all here/, { cwd });
-    writeFileSync(join(cwd, "model.ts"), model.replace("< 30", "< 3"));
+    writeFileSync(join(cwd, "model.ts"), HOLDABLE_MODEL.replace("< 30", "< 3"));
     const changed = await muchado([...shared, "--resume", "saved"], { cwd });
     expect([changed.exitCode, changed.stderr]).toEqual([64, expect.stringContaining("code has changed")]);
-    writeFileSync(join(cwd, "model.ts"), model);
+    writeFileSync(join(cwd, "model.ts"), HOLDABLE_MODEL);
     const atOnce = await muchado([...shared, "--resume", "saved", "--max-depth", "1"], { cwd });
     expect(answerOf(atOnce).states).toBe(answerOf(cut).states);
     const resumed = await muchado([...shared, "--resume", "saved", "--checkpoint", "saved"], { cwd });
@@ -130,7 +111,7 @@ describeWithRedis("a search on several machines", () => {
       string,
     ];
     await Promise.all([startWorker(other, redis.url), startWorker(cwd, `${redis.url}/1`)]);
-    const search = start([...check, "--queue", redis.url], cwd);
+    const search = start([...CHECK_WORDS, "--queue", redis.url], cwd);
     await search.says("model.ts may read files or the environment");
     await search.says("builds other states or actions");
     await search.says("uses another database");

@@ -43,7 +43,25 @@ describeWithRedis("a simulation that is shared out", () => {
     for (const worker of workers.slice(1)) worker.kill("SIGINT");
     const codes = (await Promise.all(workers.map((one) => one.outcome))).map(({ exitCode }) => exitCode);
     expect(codes).toEqual([null, 130, 130, 130]);
+    expect(redis.ask("keys *")).toBe("");
     await redis.end();
+  });
+
+  test("a split simulation counts every run once, though the server restarts without its jobs", async () => {
+    const redis = await startRedis();
+    const cwd = folder({ "model.ts": holding });
+    const words = ["simulate", "model.ts", "--seed", "3", "--runs", "1000", "--workers", "1", "--json"];
+    words.push("--step-seconds", "600");
+    const alone = await muchado(words, { cwd });
+    writeFileSync(join(cwd, "hold"), "");
+    const shared = start([...words, "--queue", redis.url], cwd);
+    await shared.says("walking");
+    await redis.end();
+    const restarted = await startRedis(Number(new URL(redis.url).port));
+    rmSync(join(cwd, "hold"));
+    expect(answerOf(await shared.outcome)).toEqual(answerOf(alone));
+    expect(restarted.ask("keys *")).toBe("");
+    await restarted.end();
   });
 
   test("a split simulation finds and shrinks the same violation as one process", async () => {

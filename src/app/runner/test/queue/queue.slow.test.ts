@@ -17,6 +17,7 @@ describe.concurrent("a queue", () => {
   test.each([
     ["worker", /^say whom to work for: /],
     ["simulate model.ts --seed 1 --path 2 --queue", /^--queue shares runs with others, .* --path /],
+    ["mutants two-phase-commit --queue", /^--queue needs --generate/],
     ["simulate model.ts --keep all --out a --queue", /^--queue shares runs with others, .* --keep /],
   ])("is refused with options that do not suit it: %s", (text, message) => {
     const words = text.split(" ");

@@ -29,7 +29,7 @@ describeWithRedis("a server", () => {
 
   test.each([
     ["config set maxmemory 1", "is full: raise its maxmemory (OOM command not allowed"],
-    ["acl setuser default -lpop", "refuses a command (NOPERM"],
+    ["acl setuser default -@scripting", "refuses a command (NOPERM"],
     ["acl setuser default resetchannels", "refuses a command (NOPERM"],
   ])("the queue server's error is quoted if it refuses after %s", async (command, words) => {
     const redis = await startRedis();
@@ -39,9 +39,9 @@ describeWithRedis("a server", () => {
     await redis.end();
   });
 
-  test("a queue server may deny INFO and scripts, restrict a prefix, and have any password", async () => {
+  test("a queue server may deny INFO, restrict a prefix, and have any password", async () => {
     const redis = await startRedis();
-    redis.ask("acl setuser team on >50%@/x ~team:* &team:* +@all -info -@scripting");
+    redis.ask("acl setuser team on >50%@/x ~team:* &team:* +@all -info");
     const url = `${redis.url.replace("//", "//team:50%25@%2Fx@")}/3?keyPrefix=team:`;
     const worker = await startWorker(cwd, url);
     expect((await muchado(simulating(url), { cwd })).stdout).toContain("300 runs");
@@ -63,6 +63,7 @@ describeWithRedis("a server", () => {
     const worker = await startWorker(cwd, `${redis.url}/1`);
     const simulation = start(simulating(redis.url, "--max-seconds", "600"), cwd);
     await worker.says("takes no part in the simulation of model.ts: the worker uses another database");
+    await vi.waitFor(() => expect(redis.ask("keys *")).toContain(":lock"), patience);
     worker.kill("SIGKILL");
     simulation.kill("SIGKILL");
     const search = start(["check", "model.ts", "--workers", "1", "--queue", redis.url], cwd);
