@@ -128,7 +128,9 @@ export class JobQueue<Task, Result> implements TaskPool<Task, Result> {
   /** A job whose key is gone is added again: the server has restarted, or this process was suspended until the key expired. */
   #renewKeys(): void {
     const renew = (key: string) => this.#server.ask((redis) => redis.expire(key, KEY_LIFE_SECONDS));
-    for (const key of Object.values(this.#queue.keys)) void renew(key);
+    // BullMQ looks for the jobs of dead workers only when this key has expired.
+    const { "stalled-check": _, ...lasting } = this.#queue.keys;
+    for (const key of Object.values(lasting)) void renew(key);
     for (const [id, { task }] of this.#open)
       void renew(this.#queue.toKey(id)).then((found) => {
         if (found === 0 && this.#open.has(id)) this.#add(id, task);
