@@ -26,6 +26,8 @@ const MAX_SILENT_POLLS = 5;
 
 interface OpenJob<Task, Result> {
   readonly task: Task;
+  /** It changes when the job is added again. */
+  id: string;
   resolve(result: Result | undefined): void;
   reject(error: Error): void;
 }
@@ -39,6 +41,7 @@ export class JobQueue<Task, Result> implements TaskPool<Task, Result> {
   readonly #over = new AbortController();
   #ownWork: Promise<unknown> | undefined;
   #added = 0;
+  #renewedAt = Date.now();
 
   private constructor(server: QueueServer, queue: Queue, ownThreads: number) {
     this.#server = server;
@@ -79,17 +82,17 @@ export class JobQueue<Task, Result> implements TaskPool<Task, Result> {
   async ask(task: Task, signal: AbortSignal): Promise<Result | undefined> {
     this.#server.lost.throwIfAborted();
     if (signal.aborted) return undefined;
-    const id = `job-${this.#added++}`;
-    const abandon = (): void => this.#open.get(id)?.resolve(undefined);
+    let job: OpenJob<Task, Result>;
+    const abandon = (): void => job.resolve(undefined);
     // Hundreds of jobs may share a signal, which Node would warn of.
     setMaxListeners(0, signal);
     signal.addEventListener("abort", abandon);
     return new Promise<Result | undefined>((resolve, reject) => {
-      this.#open.set(id, { task, resolve, reject });
-      this.#add(id, task);
+      job = { task, id: "", resolve, reject };
+      this.#add(job);
     }).finally(() => {
       signal.removeEventListener("abort", abandon);
-      this.#open.delete(id);
+      this.#open.delete(job.id);
     });
   }
 
@@ -100,8 +103,11 @@ export class JobQueue<Task, Result> implements TaskPool<Task, Result> {
     await this.#queue.close();
   }
 
-  #add(jobId: string, task: Task): void {
-    this.#queue.add("task", task, { jobId }).catch(this.#server.noteError);
+  #add(job: OpenJob<Task, Result>): void {
+    this.#open.delete(job.id);
+    job.id = `job-${this.#added++}`;
+    this.#open.set(job.id, job);
+    this.#queue.add("task", job.task, { jobId: job.id }).catch(this.#server.noteError);
   }
 
   /** Settles the open jobs, and keeps the queue alive, until it is closed. */
@@ -125,15 +131,17 @@ export class JobQueue<Task, Result> implements TaskPool<Task, Result> {
     });
   }
 
-  /** A job whose key is gone is added again: the server has restarted, or this process was suspended until the key expired. */
+  /** Jobs are added again if the server has restarted without them, or if this process was suspended so long that some keys may have expired. */
   #renewKeys(): void {
+    const wasSuspended = Date.now() - this.#renewedAt > 1000 * KEY_LIFE_SECONDS - RENEWAL_MILLISECONDS;
+    this.#renewedAt = Date.now();
     const renew = (key: string) => this.#server.ask((redis) => redis.expire(key, KEY_LIFE_SECONDS));
     // BullMQ looks for the jobs of dead workers only when this key has expired.
     const { "stalled-check": _, ...lasting } = this.#queue.keys;
     for (const key of Object.values(lasting)) void renew(key);
-    for (const [id, { task }] of this.#open)
+    for (const [id, job] of this.#open)
       void renew(this.#queue.toKey(id)).then((found) => {
-        if (found === 0 && this.#open.has(id)) this.#add(id, task);
+        if ((found === 0 || wasSuspended) && this.#open.has(id)) this.#add(job);
       });
   }
 
