@@ -1,7 +1,7 @@
 import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { scaled } from "../../../../test/fixtures/tiers.ts";
+import { isLong, scaled } from "../../../../test/fixtures/tiers.ts";
 import { counting, folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { answerOf, start, startWorker } from "../fixtures/processes.ts";
 import { describeWithRedis, startRedis } from "../fixtures/redis.ts";
@@ -47,7 +47,7 @@ describeWithRedis("a simulation that is shared out", () => {
     await redis.end();
   });
 
-  test("a split simulation counts every run once, though the server restarts without its jobs", async () => {
+  test.runIf(isLong)("a split simulation counts every run once, though the server restarts without its jobs", async () => {
     const redis = await startRedis();
     const cwd = folder({ "model.ts": holding });
     const words = ["simulate", "model.ts", "--seed", "3", "--runs", "1000", "--workers", "1", "--json"];

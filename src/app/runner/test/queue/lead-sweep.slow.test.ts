@@ -1,6 +1,7 @@
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { isLong } from "../../../../test/fixtures/tiers.ts";
 import { folder, muchado } from "../../../cli/test/fixtures/command.ts";
 import { SWEEP_WORDS, sweepAnswerOf, TICKING_LIBRARY } from "../fixtures/held-runs.ts";
 import { start, startWorker } from "../fixtures/processes.ts";
@@ -28,7 +29,7 @@ describeWithRedis("a sweep that is shared out", () => {
     await redis.end();
   });
 
-  test.each(["only worker", "server"])(
+  test.runIf(isLong).each(["only worker", "server"])(
     "a split sweep goes on alone when its %s is killed",
     async (killed) => {
       const redis = await startRedis();
