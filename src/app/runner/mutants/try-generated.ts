@@ -71,6 +71,10 @@ export async function tryGeneratedMutants(
     const clients = plans.every(({ instance }) => runsClientCode(instance))
       ? listClientMutants(plans)
       : undefined;
+    if (clients?.mutants.length === 0 && clients.unchanged.length === 0)
+      throw new UsageError(
+        `${target}: there is nothing to change; mutants of clients are made of JavaScript or TypeScript, and not of Python`,
+      );
     const files = theorems.length > 0 || clients ? undefined : readModelScripts(plans[0]!.file!);
     const list = (coverage: FunctionCoverage): MutantList =>
       requireMutants(
