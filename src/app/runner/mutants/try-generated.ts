@@ -36,7 +36,7 @@ import {
   type MutantBatchSharer,
   runTrialsInBatches,
 } from "./mutant-batches.ts";
-import { readMutantSource } from "./mutant-source.ts";
+import { type MutantSource, readMutantSource } from "./mutant-source.ts";
 import type { MutantGenerationPlan } from "./plan-generation.ts";
 import type { MutantTrialSearch } from "./trial.ts";
 import {
@@ -75,7 +75,8 @@ export async function tryGeneratedMutants(
   try {
     const source = readMutantSource(plans);
     const { files } = source;
-    const list = (coverage: FunctionCoverage): MutantList => requireMutants(target, source.list(coverage));
+    const list = (coverage: FunctionCoverage): MutantList =>
+      requireMutants(target, source.list(coverage), source);
     // The steps of a library run none of the model's code, and its check may take long. So it is refused before that.
     const needsCoverage = files !== undefined && !plans.every(({ instance }) => hasBlackBoxes(instance));
     let listed = needsCoverage ? undefined : list(NO_COVERAGE);
@@ -116,11 +117,12 @@ export async function tryGeneratedMutants(
 }
 
 /** @throws UsageError */
-function requireMutants(target: string, list: MutantList): MutantList {
+function requireMutants(target: string, list: MutantList, { isClientCode }: MutantSource): MutantList {
   if (list.mutants.length > 0 || list.unchanged.some(({ why }) => why === "not parsed")) return list;
-  throw new UsageError(
-    `${target}: there is nothing to change; mutants are made of actions and faults, or of procedures and methods`,
-  );
+  const material = isClientCode
+    ? "mutants of clients are made of JavaScript or TypeScript, and not of Python"
+    : "mutants are made of actions and faults, or of procedures and methods";
+  throw new UsageError(`${target}: there is nothing to change; ${material}`);
 }
 
 /** The trials of the mutants of checks that have passed. */
