@@ -18,11 +18,9 @@ import {
 } from "../../../verdicts/gate/mutants.ts";
 import { outcomeExitCode } from "../../../verdicts/gate/outcome.ts";
 import { EXIT_INTERRUPTED } from "../../../verdicts/judge/exit-codes.ts";
-import type { MutantBatchSharer } from "../../runner/mutants/mutant-batches.ts";
 import { type MutantGenerationPlan, planMutantGeneration } from "../../runner/mutants/plan-generation.ts";
 import { tryGeneratedMutants } from "../../runner/mutants/try-generated.ts";
 import { chosenMutants, planMutantRuns } from "../../runner/plan/planned-mutants.ts";
-import type { CheckSettings } from "../../runner/plan/settings.ts";
 import { runExitingOnInterrupt, watchForInterrupts } from "../../runner/process/interrupts.ts";
 import { UsageError } from "../../runner/process/usage-error.ts";
 import { executeRunPlan } from "../../runner/run/carry-out.ts";
@@ -103,7 +101,8 @@ async function generateMutants(typed: RawArguments, loadCatalog: LoadCatalog): P
   for (const name of new Set(options.targets))
     planned.push(await runExitingOnInterrupt(() => planMutantGeneration(name, options, loadCatalog)));
   const url = typed.value("queue");
-  const sharers = url === undefined ? [] : await sharersOf(planned, options, url);
+  const queue = url === undefined ? undefined : await import("../../runner/queue/lead-mutants.ts");
+  const sharers = await queue?.planDistributedMutants(planned, options, url!);
   const { signal } = watchForInterrupts();
   const display = new TerminalProgress(process.stderr, options.isQuiet);
   const text = {
@@ -114,23 +113,11 @@ async function generateMutants(typed: RawArguments, loadCatalog: LoadCatalog): P
   const mutantStepSeconds = readSeconds(typed, "step-seconds");
   const all: MutationTestResult[] = [];
   for (const [i, generation] of planned.entries()) {
-    const settings = { ...options, mutantStepSeconds, display, signal, shareBatches: sharers[i] };
+    const settings = { ...options, mutantStepSeconds, display, signal, shareBatches: sharers?.[i] };
     all.push(await tryGeneratedMutants(generation, settings));
     if (!options.isJson) print((all.length > 1 ? "\n" : "") + generatedMutantsText(all.at(-1)!, text));
     if (signal.aborted) break;
   }
   if (options.isJson) print(jsonText(generatedMutantsDocument(all)));
   return mutationTestExitCode(all);
-}
-
-/** Prepares the mutants of each target for sharing with the workers of a queue.  @throws UsageError if there is no server */
-async function sharersOf(
-  planned: readonly MutantGenerationPlan[],
-  options: CheckSettings,
-  url: string,
-): Promise<MutantBatchSharer[]> {
-  const { QueueServer } = await import("../../runner/queue/server.ts");
-  const { planDistributedMutants } = await import("../../runner/queue/lead-mutants.ts");
-  const server = await runExitingOnInterrupt(() => QueueServer.connect("--queue", url));
-  return planned.map((generation) => planDistributedMutants(generation, options, server));
 }

@@ -4,23 +4,24 @@ import { randomUUID } from "node:crypto";
 import type { MutantBatchSharer } from "../mutants/mutant-batches.ts";
 import type { MutantGenerationPlan } from "../mutants/plan-generation.ts";
 import type { CheckSettings } from "../plan/settings.ts";
+import { runExitingOnInterrupt } from "../process/interrupts.ts";
 import { readToolVersion } from "../process/tool-version.ts";
 import { modelFileOf } from "../targets/targets.ts";
 import { portableTargetName } from "./announcement.ts";
 import { JobQueue } from "./job-queue.ts";
-import type { QueueServer } from "./server.ts";
+import { QueueServer } from "./server.ts";
 
-/** @throws UsageError for a model that others would not find */
-export function planDistributedMutants(
-  { target }: MutantGenerationPlan,
+/** Prepares each target for sharing.  @throws UsageError if there is no server, or for a model that others would not find */
+export async function planDistributedMutants(
+  generations: readonly MutantGenerationPlan[],
   { bounds, faults, properties, stepSeconds }: CheckSettings,
-  server: QueueServer,
-): MutantBatchSharer {
-  const named = {
-    version: readToolVersion().version,
-    target: portableTargetName(target, modelFileOf(target)),
-    database: server.database,
-  };
-  const options = { bounds, faults, properties, stepSeconds };
-  return (list, own) => JobQueue.open(server, { ...named, ...options, ...list, id: randomUUID() }, own);
+  url: string,
+): Promise<MutantBatchSharer[]> {
+  const targets = generations.map(({ target }) => portableTargetName(target, modelFileOf(target)));
+  const server = await runExitingOnInterrupt(() => QueueServer.connect("--queue", url));
+  const { version } = readToolVersion();
+  const common = { version, database: server.database, bounds, faults, properties, stepSeconds };
+  return targets.map(
+    (target) => (list, own) => JobQueue.open(server, { ...common, ...list, target, id: randomUUID() }, own),
+  );
 }
