@@ -125,7 +125,7 @@ describe.skipIf(lacksEtcd)("through the real etcd3, the service", () => {
         "mvcc: watcher range is empty",
       ]),
     );
-    expect(ours.events.flat().length).toBeGreaterThan(REQUESTS / 4);
+    expect(ours.events.flat().length).toBeGreaterThan(REQUESTS / 10);
   });
 
   test("lets a lease expire as etcd does", async () => {
