@@ -19,7 +19,7 @@ export interface Answered {
 
 /** Names the part of a view that does not fit {@link AdoView}; `undefined` if all do. Models are not always type-checked. */
 export function adoViewShapeProblem(view: unknown): string | undefined {
-  const { rounds, answers } = Object(view) as AdoView;
+  const { rounds, answers } = (view ?? {}) as AdoView;
   return (
     roundsShapeProblem(rounds) ??
     wrongList(answers, "answers") ??
@@ -35,7 +35,7 @@ export function roundsShapeProblem(rounds: AdoR): string | undefined {
 }
 
 function wrongRound(rounds: AdoR, i: number): string | undefined {
-  const { round, owner, parent, methods, committed } = Object(rounds[i]) as Round;
+  const { round, owner, parent, methods, committed } = (rounds[i] ?? {}) as Round;
   const path = `rounds[${i}]`;
   return (
     wrongWhole(round, 1, `${path}.round`) ??

@@ -13,12 +13,12 @@ type Defect = readonly [file: string, right: string, wrong: string];
 const DEFECTS: readonly (readonly [keyof typeof FALSE_MODELS, Defect, RegExp])[] = [
   [
     "an array that is assigned under two conditions",
-    ["values/journal.js", "runWithPathCondition(since.path,", "runWithPathCondition(execution.path,"],
+    ["values/journal.js", "runWithPathCondition(since.path,", "runWithPathCondition(symbolicExecution.path,"],
     /after the step, log is \[\], and in the formulas/,
   ],
   [
     "the same after 50,000 steps",
-    ["values/journal.js", "runWithPathCondition(since.path,", "runWithPathCondition(execution.path,"],
+    ["values/journal.js", "runWithPathCondition(since.path,", "runWithPathCondition(symbolicExecution.path,"],
     /after the step, hasVote is false, and in the formulas true/,
   ],
   [
