@@ -1,4 +1,4 @@
-/** Reads the `package.json` of an installed package. */
+/** Finds the folder of an installed package, and reads its `package.json`. */
 
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -10,3 +10,7 @@ export function readPackageManifest(
   const file = join(folder, "package.json");
   return existsSync(file) ? JSON.parse(new TextDecoder().decode(readFileSync(file))) : undefined;
 }
+
+/** The folder of the innermost installed package that a file lies in, if any. */
+export const packageFolderOf = (file: string): string | undefined =>
+  /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];

@@ -6,7 +6,11 @@
 import { runWithoutBuiltInGuards } from "../../../modelling/model/audit/built-ins/patch.ts";
 import { foreignCodeCallHooks } from "../../../modelling/model/foreign-code.ts";
 import { HostError, type Input, type Json, type Prepared } from "../../nodes/hosts/host.ts";
-import { type BuiltProgram, ChildProcessHost } from "../../nodes/hosts/process/program-host.ts";
+import {
+  type BuiltProgram,
+  ChildProcessHost,
+  secondsBeyondWatchdog,
+} from "../../nodes/hosts/process/program-host.ts";
 import type { ServiceReply, ServiceRequest } from "../services/service.ts";
 
 export type ClientInput = (
@@ -93,16 +97,13 @@ export interface ClientCodeOptions {
   readonly replaced: { readonly [file: string]: string };
 }
 
-/** The extra time before a silent process is killed, so that its watchdog can first report the place of an endless call. */
-const SPARE_SECONDS = 5;
-
 /** Runs clients in a process that speaks the protocol of `docs/reference/harness-programs.md` with the types above. */
 export class ClientHost {
   readonly #process: ChildProcessHost;
 
   /** @param build is called once in each thread */
   constructor(build: () => BuiltProgram, callSeconds: number) {
-    this.#process = new ChildProcessHost(build, 2 * callSeconds + SPARE_SECONDS);
+    this.#process = new ChildProcessHost(build, secondsBeyondWatchdog(callSeconds));
   }
 
   /** @throws HostError naming the tool or package that is missing */

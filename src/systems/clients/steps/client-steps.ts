@@ -245,7 +245,8 @@ export class ClientStepGenerator {
     const hidden = all.filter(
       (how) => this.#rules.reactions.to(clients[client]!, this.#failure(request, how), now).onlyRetries,
     );
-    return all.filter((how) => !hidden.includes(how, 1));
+    const repeated = hidden.slice(1);
+    return all.filter((how) => !repeated.includes(how));
   }
 
   /** The client learns in each possible way that its request has failed.  @param state has what becomes of the request */

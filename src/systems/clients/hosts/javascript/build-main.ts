@@ -7,7 +7,7 @@ import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { portableFilesDigest } from "../../../../base/toolchain/source-digest.ts";
 import { WriteError } from "../../../../base/write-error.ts";
 import { explainBundleError } from "../../../../modelling/model/bundling/bundle-module.ts";
-import { readPackageManifest } from "../../../../modelling/model/bundling/manifest.ts";
+import { packageFolderOf, readPackageManifest } from "../../../../modelling/model/bundling/manifest.ts";
 import { displayPath } from "../../../../modelling/model/stack.ts";
 import { harnessBundlePath } from "../../../nodes/hosts/javascript/setup.ts";
 import { digestOfBuildInputs } from "../../../nodes/hosts/process/toolchain.ts";
@@ -17,7 +17,6 @@ import {
   type ClientBuildOutput,
   type ClientProcessSetup,
   isFileOfPackage,
-  packageFolderOf,
   SHARED_FILES_NAME,
 } from "./setup.ts";
 

@@ -1,6 +1,7 @@
 /** What the host of JavaScript clients and its processes tell each other besides the protocol. */
 
 import type { WriteFailure } from "../../../../base/write-error.ts";
+import { packageFolderOf } from "../../../../modelling/model/bundling/manifest.ts";
 import type { ClientCodeOptions } from "../client-host.ts";
 
 /** What each process reads from the file that its argument names. */
@@ -32,9 +33,6 @@ export interface BundleHost {
 /** Whether a file is part of an installed package. The code itself may lie in one, as that of the bundled targets does. */
 export const isFileOfPackage = (file: string, { code }: Pick<ClientProcessSetup, "code">): boolean =>
   ![undefined, packageFolderOf(code)].includes(packageFolderOf(file));
-
-export const packageFolderOf = (file: string): string | undefined =>
-  /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
 
 /** The file in the setup's folder that lists the paths of the shared packages' files. */
 export const SHARED_FILES_NAME = "shared.json";

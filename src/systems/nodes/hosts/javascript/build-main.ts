@@ -7,7 +7,7 @@ import { writeAtomically } from "../../../../base/atomic-write.ts";
 import { portableFilesDigest, readNormalizedFileBytes } from "../../../../base/toolchain/source-digest.ts";
 import { WriteError } from "../../../../base/write-error.ts";
 import { bundleModule, explainBundleError } from "../../../../modelling/model/bundling/bundle-module.ts";
-import { readPackageManifest } from "../../../../modelling/model/bundling/manifest.ts";
+import { packageFolderOf, readPackageManifest } from "../../../../modelling/model/bundling/manifest.ts";
 import { HostError } from "../host.ts";
 import { digestOfBuildInputs } from "../process/toolchain.ts";
 import { insertIntrospection } from "./graph/insert-introspection.ts";
@@ -30,9 +30,9 @@ async function build(): Promise<HarnessBuildResult> {
   const used = [...new Set([...sought, ...modules])].filter((file) =>
     statSync(file, { throwIfNoEntry: false })?.isFile(),
   );
-  const files = used.filter((file) => packageOf(file) === undefined).sort();
-  const installed = used.filter((file) => packageOf(file) !== undefined);
-  const packages = [...new Set(installed.map((file) => packageOf(file)!))].map(versionOf).sort();
+  const files = used.filter((file) => packageFolderOf(file) === undefined).sort();
+  const installed = used.filter((file) => packageFolderOf(file) !== undefined);
+  const packages = [...new Set(installed.map((file) => packageFolderOf(file)!))].map(versionOf).sort();
   const choices = [packages, setup.random ?? null];
   const replaced = withReleasedEnginePath(files);
   const digest = portableFilesDigest(dirname(setup.harness), files, choices, { replaced });
@@ -41,7 +41,7 @@ async function build(): Promise<HarnessBuildResult> {
   );
   const formerDigest = digestOfBuildInputs(dirname(setup.harness), files, choices, hashes);
   // A patch keeps a package's version. Where a package lies depends on the installer, so that is left out.
-  const contents = installed.map((file) => digestOfBuildInputs(packageOf(file)!, [file], null)).sort();
+  const contents = installed.map((file) => digestOfBuildInputs(packageFolderOf(file)!, [file], null)).sort();
   const bytes = contents.length > 0 && { executableDigest: digestOfBuildInputs("", [], contents) };
   return { digest, formerDigest, ...bytes, files, hasDump: harness.dump !== undefined };
 }
@@ -67,9 +67,6 @@ async function writeBundle(files: Set<string>): Promise<void> {
   writeAtomically(harnessBundlePath(setup), revealed.code);
   writeAtomically(`${harnessBundlePath(setup)}.map`, JSON.stringify({ ...map, mappings: revealed.mappings }));
 }
-
-const packageOf = (file: string): string | undefined =>
-  /^.*node_modules[\\/](?:@[^\\/]+[\\/])?[^\\/]+/.exec(file)?.[0];
 
 function versionOf(folder: string): string {
   const manifest = readPackageManifest(folder);

@@ -15,7 +15,7 @@ import { WriteError } from "../../../../base/write-error.ts";
 import { registerLegacyDigests } from "../../../../modelling/model/foreign-code.ts";
 import { requireOptions } from "../../../../modelling/schema/arguments.ts";
 import { type Host, HostError, type Input, type Outcome } from "../host.ts";
-import { type BuiltProgram, ChildProcessHost } from "../process/program-host.ts";
+import { type BuiltProgram, ChildProcessHost, secondsBeyondWatchdog } from "../process/program-host.ts";
 import { oncePerRun, runTool } from "../process/toolchain.ts";
 import {
   type HarnessBuildResult,
@@ -38,9 +38,6 @@ interface BuiltHarness extends BuiltProgram {
   readonly hasTold: Int32Array;
 }
 
-/** The extra time before a silent child is killed, so that its watchdog can first report the place of an endless call. */
-const SPARE_SECONDS = 5;
-
 /** The child gets no extra certificates: nodes open no connections, and parsing them would take longer than Node's own start. */
 const ENVIRONMENT = { NODE_EXTRA_CA_CERTS: undefined };
 
@@ -59,15 +56,12 @@ export function javascript(file: string | URL, options: JavaScriptOptions = {}):
   if (random !== undefined && !(random >= 0 && random < 1))
     throw new RangeError(`random is ${random}, and must be at least 0 and below 1`);
   let built: BuiltHarness;
-  const host = new ChildProcessHost(
-    () => {
-      built = oncePerRun(["javascript", file, callSeconds, random], () =>
-        build({ harness: harnessAt(file), folder: harnessFolder(), callSeconds, random }),
-      );
-      return built;
-    },
-    2 * callSeconds + SPARE_SECONDS,
-  );
+  const host = new ChildProcessHost(() => {
+    built = oncePerRun(["javascript", file, callSeconds, random], () =>
+      build({ harness: harnessAt(file), folder: harnessFolder(), callSeconds, random }),
+    );
+    return built;
+  }, secondsBeyondWatchdog(callSeconds));
   return {
     isDeterministic: true,
     prepare: () => host.prepare(),

@@ -38,6 +38,11 @@ const SHOWN_CHARACTERS = 200;
 const SET_UP_ONCE =
   "All nodes share a process, so register names and make the first use of shared objects as the harness loads";
 
+const SPARE_SECONDS = 5;
+
+/** How long to wait for a program that has a watchdog, so that this can first report the place of an endless call. */
+export const secondsBeyondWatchdog = (callSeconds: number): number => 2 * callSeconds + SPARE_SECONDS;
+
 export class ChildProcessHost implements Host {
   omissions: readonly string[] = [];
   readonly #build: () => BuiltProgram;
