@@ -48,6 +48,8 @@ export const foreignCodeCallHooks = {
   onReturn: (): void => {},
   /** Counts the work of a sweep. It gets the number of inputs that a call has replayed, which is 0 if its outcome was shared. */
   onCall: (_inputs: number): void => {},
+  /** Makes a call that another process answers. A sweep times it. */
+  aroundProcessCall: <Reply>(call: () => Reply, _processId: number | undefined): Reply => call(),
 };
 
 export function attachForeignCodeDigest(part: AnySchemaType, digest: string): void {

@@ -4,8 +4,9 @@
  */
 
 import { type ChildProcess, type IOType, spawn, spawnSync } from "node:child_process";
-import { closeSync, openSync, rmSync } from "node:fs";
+import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync } from "node:fs";
 import { createServer, type Socket } from "node:net";
+import { join } from "node:path";
 import { createInterface } from "node:readline";
 import type { PipePaths } from "./pipes.ts";
 
@@ -18,6 +19,8 @@ export interface LaunchRequest {
   readonly isTool?: boolean;
   /** A pipe is quicker, but takes less at once than a socket. That cuts off the long replies of a program that ignores a partial write. */
   readonly needsSocket?: boolean;
+  /** The variables of its environment that name its scratch folder. That is empty at its start, and is removed at its end. */
+  readonly scratchVariables?: readonly string[];
 }
 
 /**
@@ -27,6 +30,7 @@ export interface LaunchRequest {
 export type ProcessBrokerMessage =
   | { readonly kind: "listening"; readonly address: string }
   | { readonly kind: "piped"; readonly paths: PipePaths }
+  | { readonly kind: "started"; readonly processId: number }
   | ProcessExit;
 
 export interface ProcessExit {
@@ -47,12 +51,16 @@ const [privateFolder, address] = process.argv.slice(2) as [string, string];
 const isWindows = process.platform === "win32";
 const running = new Set<ChildProcess>();
 let launches = 0;
+/** It holds the scratch folders of all programs, and is made for the first. */
+let scratchRoot: string | undefined;
+let scratchFolders = 0;
 
 function serve(control: Socket): void {
   const notify = (notice: ProcessBrokerMessage): void => void control.write(`${JSON.stringify(notice)}\n`);
   const lines = createInterface({ input: control }).on("error", () => control.destroy());
   const supervise = (child: ChildProcess, launch: LaunchRequest): void => {
     follow(child, launch, notify);
+    if (!launch.isTool && child.pid !== undefined) notify({ kind: "started", processId: child.pid });
     lines.once("line", () => kill(child));
     control.once("close", () => kill(child));
   };
@@ -75,11 +83,43 @@ function serve(control: Socket): void {
 }
 
 function start(
-  { command, folder, env }: LaunchRequest,
+  { command, folder, env, scratchVariables = [] }: LaunchRequest,
   ...stdio: (IOType | Socket | number)[]
 ): ChildProcess {
-  const options = { cwd: folder, env, detached: !isWindows, windowsHide: true };
-  return spawn(command[0]!, command.slice(1), { ...options, stdio: [...stdio, "pipe"] });
+  const scratch = scratchVariables.length > 0 ? makeScratchFolder() : undefined;
+  const named = Object.fromEntries(scratchVariables.map((name) => [name, scratch]));
+  const options = { cwd: folder, env: { ...env, ...named }, detached: !isWindows, windowsHide: true };
+  const child = spawn(command[0]!, command.slice(1), { ...options, stdio: [...stdio, "pipe"] });
+  return child.on("close", () => removeScratchFolder(scratch));
+}
+
+/** The folder is in memory where the system has such a place, so that a sync costs nothing. `undefined` if there is no room for it. */
+function makeScratchFolder(): string | undefined {
+  try {
+    scratchRoot ??= makeFolderInMemory() ?? privateFolder;
+    const folder = join(scratchRoot, `scratch-${++scratchFolders}`);
+    mkdirSync(folder);
+    return folder;
+  } catch {
+    // Most programs write no files, and must still start.
+    return undefined;
+  }
+}
+
+function makeFolderInMemory(): string | undefined {
+  try {
+    return process.platform === "linux" ? mkdtempSync("/dev/shm/muchado-") : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+function removeScratchFolder(folder: string | undefined): void {
+  try {
+    if (folder !== undefined) rmSync(folder, { recursive: true, force: true, maxRetries: 2 });
+  } catch {
+    // A program may have protected its files. The other programs still need the broker.
+  }
 }
 
 /** Only Linux says what it means to open a named pipe for both reading and writing. */
@@ -151,6 +191,7 @@ function kill(child: ChildProcess): void {
 
 process.on("exit", () => {
   for (const child of running) kill(child);
+  removeScratchFolder(scratchRoot);
   rmSync(privateFolder, { recursive: true, force: true });
 });
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit());

@@ -28,6 +28,8 @@ export interface ProcessRelayRequest {
   readonly posted: Int32Array;
   /** The reader of the pipes sets it to 1. At the end of a slice of time, the relay resets it and wakes the reader. */
   readonly alarm: Int32Array;
+  /** The relay stores the id of the program's process here. */
+  readonly processId: Int32Array;
 }
 
 /** A line of the program's stdout, its pipes, its end, or the loss of the broker. */
@@ -43,7 +45,7 @@ const RETRY_MILLISECONDS = 10;
 const MAX_RETRIES = 1000;
 
 async function relay(
-  { broker, launch, port, alarm }: ProcessRelayRequest,
+  { broker, launch, port, alarm, processId }: ProcessRelayRequest,
   tell: (heard: ProcessRelayEvent) => void,
 ): Promise<void> {
   const closed = once(port, "close");
@@ -59,6 +61,10 @@ async function relay(
         // Its last words come through another socket, and may be late.
         if (stdio?.closed === false) await Promise.race([once(stdio, "close").catch(() => {}), sleep(500)]);
         return tell(notice);
+      }
+      if (notice.kind === "started") {
+        Atomics.store(processId, 0, notice.processId);
+        continue;
       }
       if (notice.kind === "listening") stdio = converse(notice.address, port, tell);
       else {

@@ -27,6 +27,7 @@ export class RunningProgram {
   readonly #port: MessagePort;
   readonly #posted = new Int32Array(new SharedArrayBuffer(4));
   readonly #alarm = new Int32Array(new SharedArrayBuffer(4));
+  readonly #processId = new Int32Array(new SharedArrayBuffer(4));
   #received = 0;
   /** Without them, lines go through the relay. */
   #pipes: PipeDescriptors | undefined;
@@ -44,12 +45,18 @@ export class RunningProgram {
       port: port2,
       posted: this.#posted,
       alarm: this.#alarm,
+      processId: this.#processId,
     };
     relay ??= new Worker(new URL("./relay-worker.js", import.meta.url), { execArgv: [], env: {} });
     relay.unref();
     relay.postMessage(opening, [port2]);
     this.#port = port1;
     abandoned.register(this, port1);
+  }
+
+  /** `undefined` until the broker has told that the program runs. */
+  get processId(): number | undefined {
+    return Atomics.load(this.#processId, 0) || undefined;
   }
 
   /** Call {@link read} next. */

@@ -1,5 +1,5 @@
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { existsSync, readdirSync } from "node:fs";
 import { setTimeout as wait } from "node:timers/promises";
 import { setEnvironmentData, Worker } from "node:worker_threads";
 import { beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
@@ -76,6 +76,17 @@ describe.each([
     expect(await once(worker, "message")).toEqual(["up"]);
     await wait(300);
     expect(await worker.terminate()).toBe(1);
+  });
+
+  test("gets an empty scratch folder of its own, which is removed with its files when the program ends", async () => {
+    const command = ["sh", "-c", 'ls -A "$ONE"; touch "$OTHER/file"; echo "$ONE"; cat'];
+    const launch = { command, folder: ".", env: { ...process.env }, scratchVariables: ["ONE", "OTHER"] };
+    const programs = [new RunningProgram(launch), new RunningProgram(launch)];
+    const folders = programs.map((program) => String(program.read(SECONDS)));
+    expect(new Set(folders).size).toBe(2);
+    expect(folders.map((folder) => readdirSync(folder))).toEqual([["file"], ["file"]]);
+    for (const program of programs) program.close();
+    await expect.poll(() => folders.filter((folder) => existsSync(folder)), { timeout: 20_000 }).toEqual([]);
   });
 
   test("leaves no file open", async () => {

@@ -64,7 +64,10 @@ export function goProgram(options: GoProgramOptions): Host {
   ]);
   requireFlags(options.flags ?? []);
   return new ChildProcessHost(
-    () => oncePerRun(["go", options], () => buildExecutable(options)),
+    () => ({
+      ...oncePerRun(["go", options], () => buildExecutable(options)),
+      hasScratchAsTemporaryFolder: true,
+    }),
     options.callSeconds,
   );
 }

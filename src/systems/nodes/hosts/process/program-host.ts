@@ -9,7 +9,7 @@ import { getOrCreate } from "../../../../base/get-or-create.ts";
 import { processBrokerAddress } from "../../../../base/toolchain/processes/broker.ts";
 import type { LaunchRequest, ProcessExit } from "../../../../base/toolchain/processes/broker-process.ts";
 import { RunningProgram } from "../../../../base/toolchain/processes/running-program.ts";
-import { executableDigestsByCode } from "../../../../modelling/model/foreign-code.ts";
+import { executableDigestsByCode, foreignCodeCallHooks } from "../../../../modelling/model/foreign-code.ts";
 import { jsonParsingLosses, parseJsonExactly, printJsonExactly } from "../exact-json.ts";
 import { type Host, HostError, type Input, type Outcome, type Prepared } from "../host.ts";
 import { dumpAsPathValueLines } from "./dump-lines.ts";
@@ -22,6 +22,8 @@ export interface BuiltProgram extends Prepared, Pick<LaunchRequest, "needsSocket
   readonly folder: string;
   /** Changes to its environment. */
   readonly env?: NodeJS.ProcessEnv;
+  /** Whether `TMPDIR` names its scratch folder too, unless the user has set that. A folder in memory may refuse to run executables. */
+  readonly hasScratchAsTemporaryFolder?: boolean;
   /** What messages call it; by default its command. */
   readonly name?: string;
   /** SHA-256 of the executable's bytes. Unlike `digest`, it depends on the toolchain and the machine. */
@@ -122,7 +124,8 @@ export class ChildProcessHost implements Host {
     const failedStart = isNew ? this.#start(inputs[0]!) : undefined;
     if (failedStart !== undefined) return failedStart;
     const line = lineOf(inputs);
-    const heard = this.#ask(line, this.#callSeconds);
+    const { processId } = this.#running!;
+    const heard = foreignCodeCallHooks.aroundProcessCall(() => this.#ask(line, this.#callSeconds), processId);
     if (typeof heard === "string") {
       const reply = this.#parse(heard);
       this.#answered = "failure" in reply ? undefined : line;
@@ -152,9 +155,11 @@ export class ChildProcessHost implements Host {
 
   #launch(): void {
     this.#built ??= this.#build();
-    const { command, folder, needsSocket = false } = this.#built;
+    const { command, folder, needsSocket = false, hasScratchAsTemporaryFolder } = this.#built;
     const env = { ...process.env, ...this.#built.env, MUCHADO_CALL_SECONDS: String(this.#callSeconds) };
-    this.#running = new RunningProgram({ command, folder, env, needsSocket });
+    const movesTemporary = hasScratchAsTemporaryFolder && !process.env.TMPDIR;
+    const scratchVariables = ["MUCHADO_SCRATCH", ...(movesTemporary ? ["TMPDIR"] : [])];
+    this.#running = new RunningProgram({ command, folder, env, needsSocket, scratchVariables });
   }
 
   /** Starts the program, and has it start a node twice: one that cannot do that is no harness. Returns a failure of that node. */

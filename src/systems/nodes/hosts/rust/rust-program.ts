@@ -54,7 +54,10 @@ export function rustProgram(options: RustProgramOptions): Host {
     "assumptions",
   ]);
   requireDeriveDebugOption(options.deriveDebug ?? {});
-  return new ChildProcessHost(() => oncePerRun(["rust", options], () => build(options)), options.callSeconds);
+  return new ChildProcessHost(
+    () => ({ ...oncePerRun(["rust", options], () => build(options)), hasScratchAsTemporaryFolder: true }),
+    options.callSeconds,
+  );
 }
 
 function build({
