@@ -52,6 +52,8 @@ export interface BlackBoxNodes {
   inputsOf(before?: object, step?: Pick<StepLabel, "action" | "choice">): NodeInput[];
   /** The kind of message or request that a step with this choice is about, as `vote` or `read`, if it has a name. */
   inputKindOf(choice: StepLabel["choice"]): string | undefined;
+  /** What a node takes back in a step, as `drops entries`. What a crash loses does not count. */
+  setbackIn(before: object, step: Pick<StepLabel, "action">, after: object): string | undefined;
   /** What a node writes in a step from the state `before`, and what a crash loses. Empty in a run without crashes. */
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[];
 }

@@ -2,6 +2,7 @@
 
 import { DEFAULT_VIOLATION_MESSAGE } from "../../modelling/model/violation.ts";
 import type { Run } from "../../verdicts/judge/run.ts";
+import { groupNewViolations } from "../../verdicts/judge/violation-groups.ts";
 import type { KnownViolationsSummary, Violation } from "../../verdicts/judge/violations.ts";
 import { countWithNoun, formatCount } from "../text/figures.ts";
 import { violationSignatureLines } from "../traces/violation-text.ts";
@@ -20,6 +21,8 @@ export function knownViolationLines(run: Run): string[] {
   const { violations = [], known, skipped, expected, repeat } = run;
   const passing = violations.filter(({ isKnown }) => isKnown);
   const fresh = violations.length - passing.length;
+  const groups = groupNewViolations(violations).length;
+  const inGroups = groups < fresh ? ` in ${countWithNoun(groups, "group")}` : "";
   const wordFor = ({ id }: Violation): string =>
     known?.accepted?.includes(id) ? "accepted" : expected === "violated" || !known ? "expected" : "known";
   // A model in hand has no name by which a file could know it.
@@ -40,7 +43,7 @@ export function knownViolationLines(run: Run): string[] {
     ...(known && run.failure === null ? [tally(known, passing.length, fresh)] : []),
     ...(!known && fresh > 0 && expected === "holds" && isCommand
       ? [
-          `${countWithNoun(fresh, "distinct violation")}; --accept lets ${fresh === 1 ? "it" : "them"} pass from now on`,
+          `${countWithNoun(fresh, "distinct violation")}${inGroups}; --accept lets ${fresh === 1 ? "it" : "them"} pass from now on`,
         ]
       : []),
   ];

@@ -1,6 +1,8 @@
 /** Prints the violations of a run: what is wrong, the trace, where it is stored, and what to run next. */
 
 import type { PropertyResult, Run } from "../../verdicts/judge/run.ts";
+import { groupNewViolations } from "../../verdicts/judge/violation-groups.ts";
+import type { Violation } from "../../verdicts/judge/violations.ts";
 import { splitViolationReason } from "../../verdicts/trace/reason-parts.ts";
 import {
   isPropertyOnlySignature,
@@ -26,17 +28,18 @@ interface Shown extends Omit<PropertyResult, "verdict"> {
   readonly notes?: readonly string[];
 }
 
-/** The violated properties of a run, or its new violations if it has told them apart. */
-function shownViolations({ properties, violations, repeat: ofRun }: Run): readonly Shown[] {
+/** The violated properties of a run, or its new violations if it has told them apart. Unless `isVerbose`, one stands for each group. */
+function shownViolations(run: Run, { isVerbose }: TextReportOptions): readonly Shown[] {
+  const { properties, violations, repeat: ofRun } = run;
   if (violations === undefined) return properties.filter(({ verdict }) => verdict === "violated");
-  return violations
-    .filter(({ isKnown }) => !isKnown)
-    .map(({ id, signature, repeat, isKnown: _, ...violation }) => {
+  return groupNewViolations(violations).flatMap(([first, ...others]) =>
+    (isVerbose ? [first, ...others] : [first]).map(({ id, signature, repeat, isKnown: _, ...violation }) => {
       const name = signature.property;
       const { missingSteps } = properties.find((one) => one.name === name) ?? {};
       const notes = [
         ...violationSignatureLines(signature),
         ...(repeat !== ofRun ? [`found by: ${repeat}`] : []),
+        ...(isVerbose ? [] : groupLines(others)),
       ];
       return {
         ...violation,
@@ -46,7 +49,17 @@ function shownViolations({ properties, violations, repeat: ofRun }: Run): readon
         notes,
         ...(violation.trace === null && missingSteps !== undefined && { missingSteps }),
       };
-    });
+    }),
+  );
+}
+
+/** Names the violations for which another one stands. */
+function groupLines(others: readonly Violation[]): string[] {
+  if (others.length === 0) return [];
+  return [
+    `probably the same bug, since here too ${others[0]!.cause} (--verbose shows each trace):`,
+    ...others.map(({ id, signature }) => `  ${[id, ...violationSignatureLines(signature)].join("  ")}`),
+  ];
 }
 
 /** What sets a violation apart from the others, unless its reason says that. */
@@ -63,7 +76,7 @@ export function violationSignatureLines(signature: ViolationSignature): string[]
 export function violationLines(run: Run, options: TextReportOptions): string[] {
   const { paint, traceFiles } = options;
   const { limit } = run;
-  const violations = shownViolations(run);
+  const violations = shownViolations(run, options);
   // The lines that name a trace file already say how to show it.
   const next = options.isKept && !traceFiles?.size ? nextCommands(options) : [];
   const kept = violations.find(({ trace }) => trace !== null);

@@ -44,6 +44,7 @@ import { DeviationBoundedSteps } from "./steps/deviating-steps.ts";
 import { SCHEDULE_DEVIATION_ACTIONS } from "./steps/deviations.ts";
 import { crashStatesBetweenCalls, type NodeMove, stateAfterCrash } from "./steps/node-moves.ts";
 import { compilePackedClusterSteps } from "./steps/packed-steps.ts";
+import { setbackBetween } from "./steps/setbacks.ts";
 import { NodeStepListCache } from "./steps/site-steps.ts";
 import { type ClusterDraft, clusterStateFieldTypes } from "./steps/state.ts";
 import { diskWriteAndLossNotes } from "./steps/step-notes.ts";
@@ -297,6 +298,14 @@ export class BlackBoxClusterRuntime implements BlackBoxNodes {
 
   inputKindOf(choice: StepLabel["choice"]): string | undefined {
     return inputKindOf(choice);
+  }
+
+  setbackIn(before: object, { action }: Pick<StepLabel, "action">, after: object): string | undefined {
+    if (action === "crash" || action === "restart") return undefined;
+    const nodesIn = (state: object) => (state as { readonly nodes: readonly LocalState[] }).nodes;
+    return nodesIn(before)
+      .map((node, i) => setbackBetween(node, nodesIn(after)[i]!))
+      .find(Boolean);
   }
 
   notesOn(before: object, step: Pick<StepLabel, "action" | "choice">): string[] {

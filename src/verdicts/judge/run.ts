@@ -96,11 +96,13 @@ export function tracesOf({ properties, violations, proof, bounds, faults, expect
 
 /** @param haveOwnBounds whether each may have been found by another check */
 function findingsOfNew(violations: readonly Violation[], haveOwnBounds: boolean) {
-  return violations.flatMap(({ signature, isKnown, trace, bounds, faults, repeat, ...violation }) => {
-    if (isKnown || trace === null) return [];
-    const place = haveOwnBounds && { bounds, faults, repeat };
-    return [{ ...violation, ...place, name: signature.property, verdict: "violated" as const, trace }];
-  });
+  return violations.flatMap(
+    ({ signature, isKnown, trace, bounds, faults, repeat, cause: _, ...violation }) => {
+      if (isKnown || trace === null) return [];
+      const place = haveOwnBounds && { bounds, faults, repeat };
+      return [{ ...violation, ...place, name: signature.property, verdict: "violated" as const, trace }];
+    },
+  );
 }
 
 /** The properties left undecided when a search stopped at a violation. Omits the events of refinements. */

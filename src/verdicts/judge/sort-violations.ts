@@ -16,9 +16,10 @@ import {
   type ViolationSignature,
   violationId,
 } from "../triage/signature.ts";
-import { trailOfPlainStates, trailPrefixesOf } from "../triage/trail.ts";
+import { type Trail, trailOfPlainStates, trailPrefixesOf } from "../triage/trail.ts";
 import { type DistinctViolation, DistinctViolationCollector } from "../triage/triage.ts";
 import { confirmViolation, violationReasonAtStep } from "./judge-properties.ts";
+import { likelyCauseOf } from "./likely-cause.ts";
 import type { PropertyResult, Run, SearchLimitKind } from "./run.ts";
 import { isToleratedViolation, type ToleratedViolations, type Violation } from "./violations.ts";
 
@@ -66,8 +67,11 @@ export function* addViolationSignature(
   const states = [first, ...steps].map(({ state }) => state);
   const actions = steps.map(({ action }) => action);
   const triage = new DistinctViolationCollector(instance, properties, known.signatures);
-  const { signature } = (yield* triage.addRun(trailOfPlainStates(instance, states, actions), result.name))!;
-  return withViolations(run, [violationOf(signature, result, run, known)], known);
+  const { signature, trail } = (yield* triage.addRun(
+    trailOfPlainStates(instance, states, actions),
+    result.name,
+  ))!;
+  return withViolations(run, [withCause(instance, violationOf(signature, result, run, known), trail)], known);
 }
 
 function* describe(
@@ -98,7 +102,8 @@ function* describe(
     );
     const path = blackBoxOf(instance)?.withAllMessages(instance, found) ?? found;
     const trace = yield* describePathInterruptibly(instance, path, property);
-    return violationOf(signature, { kind, ...confirmViolation(instance, path, property), trace }, run, known);
+    const shown = { kind, ...confirmViolation(instance, path, property), trace };
+    return withCause(instance, violationOf(signature, shown, run, known), trail);
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
     return untraced();
@@ -124,6 +129,11 @@ function violationOf(
     faults,
     repeat,
   };
+}
+
+function withCause(instance: Instance, violation: Violation, trail: Trail): Violation {
+  const cause = violation.trace && likelyCauseOf(instance, violation.trace, trail);
+  return cause ? { ...violation, cause } : violation;
 }
 
 /** Completes the violations by those of liveness, and by those that a limit has kept from being sorted or traced. */

@@ -18,6 +18,8 @@ export interface Violation {
   readonly explanation?: readonly string[];
   /** A run that shows it; `null` if it was known before, or a limit has stopped the run first. */
   readonly trace: Trace | null;
+  /** What seems to go wrong in its trace, if anything stands out. Reports group violations by it, and no verdict depends on it. */
+  readonly cause?: string;
   /** Where it was found. In a sweep, these differ from one violation to the next. */
   readonly bounds: Assignments;
   readonly faults: Assignments;
