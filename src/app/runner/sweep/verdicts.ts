@@ -24,6 +24,7 @@ import { sweepRetryTask, ViolationBoundsShrinker } from "./narrowing.ts";
 import type { SeededRun, SuspectedViolation } from "./scout-worker.ts";
 import type { SweepCheckLimits, SweepSearches } from "./searches.ts";
 import { STEP_COST_SECONDS_BY_METHOD } from "./slice.ts";
+import { withSmallBounds } from "./small-find.ts";
 
 /** A false symmetry can feign a violation, so the check of such a find has a limit: this many times the slice of a further scout, or of one second. */
 const REDUCED_PATIENCE = 10;
@@ -92,11 +93,15 @@ export class SweepVerdicts {
     this.#answered.abort();
   }
 
-  /** Notes a run that is violated or has failed.  @returns whether it has failed or is violated in a new way */
-  fail(run: Run, way: ViolationRecipe = {}): boolean {
+  /**
+   * Notes a run that is violated or has failed.
+   * @param shown the same run as it is to be reported. A later sweep repeats `run`.
+   * @returns whether it has failed or is violated in a new way
+   */
+  fail(run: Run, way: ViolationRecipe = {}, shown = run): boolean {
     const { findings, kept } = this.#sweep;
     if (run.failure !== null) this.#firstFailure ??= run;
-    else if (findings.add(run) && !findings.isAccepting) kept?.add(run, way);
+    else if (findings.add(shown) && !findings.isAccepting) kept?.add(run, way);
     if (findings.hasNew && !findings.isAll) this.close();
     return run.failure !== null || !hasOnlyKnownViolations(run);
   }
@@ -167,15 +172,25 @@ export class SweepVerdicts {
       const shrunk = run.properties.find(({ verdict }) => verdict === "violated")?.trace?.steps.at(-1)?.state;
       await isFoundBy("exhaustive", passed === undefined ? FITTED_WORK.shrunk : FITTED_WORK.signed, shrunk);
       const known = findings.passing;
-      if (run.failure !== null || (run.verdict === "violated" && known === undefined))
-        this.fail(run, { random });
+      if (run.failure !== null) this.fail(run, { random });
+      else if (run.verdict === "violated" && known === undefined)
+        this.#failAtSmallBounds(run, choice, random);
       else if (run.verdict === "violated" && known!.signatures.length === passed) {
         const properties = [...plan.properties, ...findings.unfitForRandomRuns];
-        this.fail(runToCompletion(addViolationSignature(plan.instance, run, { known: known!, properties })), {
-          random,
-        });
+        const signed = runToCompletion(
+          addViolationSignature(plan.instance, run, { known: known!, properties }),
+        );
+        this.#failAtSmallBounds(signed, choice, random);
       }
     });
+  }
+
+  #failAtSmallBounds(run: Run, choice: SweepPoint, random: SeededRun): void {
+    const sweep = this.#sweep;
+    // A search may have given the answer meanwhile.
+    const instanceAt = (smaller: SweepPoint) =>
+      this.cancel.aborted ? undefined : sweep.planAt(smaller, { isRandom: true })?.instance;
+    this.fail(run, { random }, withSmallBounds(run, { axes: sweep.axes, choice, instanceAt }));
   }
 
   #pending<T>(work: () => Promise<T>): Promise<T> {
