@@ -3,7 +3,7 @@
 import type { Assignments } from "../../modelling/model/assignments.ts";
 import { assignmentsText } from "../../modelling/model/assignments.ts";
 import { type Run, unconfirmedViolationTexts } from "../../verdicts/judge/run.ts";
-import type { PassedSweepPoint, SweepSummary } from "../../verdicts/sweep/summary.ts";
+import type { PassedSweepPoint, SlowCalls, SweepSummary } from "../../verdicts/sweep/summary.ts";
 import { countWithNoun, durationText, formatCount } from "../text/figures.ts";
 import { escapeUnprintable } from "../text/printable.ts";
 import { nothingViolatedText } from "./known-text.ts";
@@ -41,6 +41,8 @@ export function sweepReportLines(run: Run, sweep: SweepSummary): string[] {
   const lead = failure === null ? `${end}, and ${finding}` : `at other bounds, ${nothingViolatedText(run)}`;
   const notes = [
     ...defaultsLines(sweep),
+    ...featureLines(sweep),
+    ...(sweep.slowCalls ? [slowCallsText(sweep.slowCalls)] : []),
     ...suspicions.map(escapeUnprintable),
     ...(expected === "violated" && failure === null
       ? ["the model expects a counterexample, and none was found"]
@@ -50,11 +52,9 @@ export function sweepReportLines(run: Run, sweep: SweepSummary): string[] {
       : [`the model refuses some choices, as in: ${escapeUnprintable(refusal)}`]),
   ];
   if (held.length === 0) return failure === null ? [`${end}, and ${whyNoRow(run, sweep)}`, ...notes] : [];
-  const more = held.length - MAX_ROWS;
   return [
     `${lead}; the largest bounds ${held.some(({ known }) => known) ? "without a new violation" : "that hold"}:`,
-    ...tableLines(held.slice(0, MAX_ROWS)),
-    ...(more > 0 ? [`  and ${formatCount(more)} more, which --json lists`] : []),
+    ...tableLines(held),
     "this says nothing of other bounds",
     ...notes,
   ];
@@ -68,11 +68,32 @@ function defaultsLines({ hasCompletedDefaults, movedDefaults }: SweepSummary): s
   ];
 }
 
-function whyNoRow({ limit }: Run, { searched, vacuous }: SweepSummary): string {
+function featureLines({ uncoveredFeatures: names, searched }: SweepSummary): string[] {
+  if (names === undefined || searched === 0) return [];
+  return [
+    names.length === 0
+      ? "a quick search of each feature was completed at the default size"
+      : `no quick search at the default size was completed with: ${escapeUnprintable(names.join(", "))}`,
+  ];
+}
+
+const ADVICE_BY_CAUSE = {
+  waiting:
+    "they mostly wait, as for a disk or a sleep; keep a library's files in the folder that MUCHADO_SCRATCH names",
+  computing: "they mostly compute; each call starts a node anew and dumps it, so make both cheap",
+  "busy-machine": "they mostly wait for a free core; use fewer --workers, or a machine that is less busy",
+};
+
+function slowCallsText({ calls, seconds, cause }: SlowCalls): string {
+  const each = `${formatCount(Math.round((1000 * seconds) / calls))} ms each`;
+  const figures = `the harness is slow: ${countWithNoun(calls, "call")} took ${durationText(seconds)}, ${each}, where less than 1 ms is usual`;
+  return cause === undefined ? figures : `${figures}; ${ADVICE_BY_CAUSE[cause]}`;
+}
+
+function whyNoRow({ limit }: Run, { searched, vacuous, slowCalls }: SweepSummary): string {
   if (searched > 0 && vacuous === searched) return "each choice that was searched is vacuous";
-  return limit === null
-    ? "no check was complete without being vacuous"
-    : "no check for the table has ended yet: give the sweep more time";
+  if (limit === null) return "no check was complete without being vacuous";
+  return `no check for the table has ended yet${slowCalls ? "" : ": give the sweep more time"}`;
 }
 
 /** Names that are 0 in all rows stand once, below the table. */
@@ -88,11 +109,16 @@ function tableLines(held: readonly PassedSweepPoint[]): string[] {
     Object.keys(held[0]![which]).filter((name) => !isUsed(which, name)),
   );
   const width = formatCount(held[0]!.states).length;
-  const rows = held.map((row) => {
+  const rows = held.slice(0, MAX_ROWS).map((row) => {
     const values = [textOf(row, "bounds"), textOf(row, "faults")].filter((text) => text !== "");
     return `  ${formatCount(row.states).padStart(width)} states  ${escapeUnprintable(values.join("; "))}${row.known ? ` (${formatCount(row.known)} known)` : ""}`;
   });
-  return unused.length === 0
-    ? rows
-    : [...rows, `  0 in all rows, so not covered: ${escapeUnprintable(unused.join(", "))}`];
+  const more = held.length - MAX_ROWS;
+  return [
+    ...rows,
+    ...(more > 0 ? [`  and ${formatCount(more)} more, which --json lists`] : []),
+    ...(unused.length > 0
+      ? [`  0 in all rows, so not covered: ${escapeUnprintable(unused.join(", "))}`]
+      : []),
+  ];
 }

@@ -2,6 +2,8 @@
  * The exhaustive searches of a sweep. They begin at small bounds and at the defaults, and each search makes candidates of the choices
  * one step larger. As in Levin's search, the candidate with the least cost for its priority goes first. A search that is cut comes again
  * with a longer slice.
+ *
+ * In a library, the choices that try each feature alone are *owed*. Larger clusters and more faults wait for them.
  */
 
 import {
@@ -14,11 +16,13 @@ import {
   type SweepSpace,
   sweepPointSubsumes,
 } from "./axes.ts";
+import { choicesOfEachFeature, featuresCoveredBy, isOversizedChoice } from "./feature-coverage.ts";
 import { isCompleteUnreducedSearch, type SweepSearchTask, type SweepTaskReport } from "./turn.ts";
 
 interface Candidate {
   readonly choice: SweepPoint;
   readonly priority: number;
+  readonly isOversized: boolean;
   /** A guess of its cost. */
   work: number;
   /** Symmetry makes a search far smaller. It is untested, so a search without it follows. */
@@ -32,6 +36,10 @@ const GROWTH = 4;
 /** The priority falls by this factor with each step beyond a default. */
 const STEP = 3;
 const DEFAULTS_WORK = 0.5;
+/** The priorities of a feature's choices among those that are owed. */
+const OWED_PRIORITY = { least: 8, further: 1 };
+/** A choice is no longer owed once its cost for its priority is higher. Otherwise one costly feature would hold back all sizes for good. */
+const MAX_OWED_RANK = 16;
 
 interface Style {
   readonly minSlice: number;
@@ -63,6 +71,9 @@ export class SweepFrontier {
   #largest: SweepPoint[] = [];
   /** Larger budgets would fail too. */
   readonly #failed: SweepPoint[] = [];
+  /** The priority of each choice that tries a feature alone. */
+  readonly #owed = new Map<string, number>();
+  readonly #coveredFeatures = new Set<SweepAxis>();
 
   constructor(space: SweepSpace) {
     const { axes } = space;
@@ -73,6 +84,7 @@ export class SweepFrontier {
       choice: axes.map(({ usual }) => usual),
       work: DEFAULTS_WORK,
       priority,
+      isOversized: false,
       triesSymmetry: false,
     };
     this.#add(this.#defaults);
@@ -80,6 +92,11 @@ export class SweepFrontier {
     for (const isLeast of space.isMonotone ? starts : OF_MODEL.starts) {
       const choice = axes.map((axis) => (isLeast(axis) && axis.kind !== "cut-off" ? axis.min : axis.usual));
       this.#offer(choice, TINY_WORK);
+    }
+    for (const { least, further } of space.isLibrary ? choicesOfEachFeature(axes) : []) {
+      for (const choice of further) this.#owed.set(choice.join(), OWED_PRIORITY.further);
+      this.#owed.set(least.join(), OWED_PRIORITY.least);
+      this.#offer(least, TINY_WORK);
     }
   }
 
@@ -91,9 +108,25 @@ export class SweepFrontier {
     return this.#isCovered(this.#defaults.choice);
   }
 
+  /** The names of the features that no complete search has covered; `undefined` unless the target is a library with features. */
+  get uncoveredFeatures(): string[] | undefined {
+    if (this.#owed.size === 0) return undefined;
+    const features = this.#space.axes.filter(axisHasSwarmFeature);
+    return features.flatMap((axis) => (this.#coveredFeatures.has(axis) ? [] : axis.name));
+  }
+
   /** `undefined` if no candidate waits. A search that is under way may still bring some. */
   next(): SweepSearchTask | undefined {
-    for (let best = this.#best(); best !== undefined; best = this.#best()) {
+    return this.#take(() => this.#best());
+  }
+
+  /** The next search of a feature alone; `undefined` if none is owed. */
+  nextOwed(): SweepSearchTask | undefined {
+    return this.#take(() => this.#bestOwed());
+  }
+
+  #take(pick: () => Candidate | undefined): SweepSearchTask | undefined {
+    for (let best = pick(); best !== undefined; best = pick()) {
       const { choice, work, triesSymmetry } = best;
       this.#waiting.delete(best);
       if (this.#failed.some((smaller) => sweepPointSubsumes(this.#space.axes, choice, smaller))) continue;
@@ -115,6 +148,8 @@ export class SweepFrontier {
     if (report.ending === "failed") this.#failed.push(choice);
     if (isCompleteUnreducedSearch(report))
       this.#largest = [...this.#largest.filter((other) => !this.#covers(choice, other)), choice];
+    if (report.ending === "complete" && !report.isReduced)
+      for (const feature of featuresCoveredBy(axes, choice)) this.#coveredFeatures.add(feature);
     if (isCut || (report.isReduced && report.ending !== "failed")) {
       const candidate = this.#known.get(choice.join())!;
       candidate.work = work;
@@ -141,9 +176,24 @@ export class SweepFrontier {
   }
 
   #best(): Candidate | undefined {
+    const owesFeature = this.#bestOwed() !== undefined;
     let best: Candidate | undefined;
-    for (const one of this.#waiting)
+    for (const one of this.#waiting) {
+      if (owesFeature && one.isOversized) continue;
       if (!best || one.work / one.priority < best.work / best.priority) best = one;
+    }
+    return best;
+  }
+
+  #bestOwed(): Candidate | undefined {
+    let best: Candidate | undefined;
+    let leastRank = MAX_OWED_RANK;
+    for (const [key, priority] of this.#owed) {
+      const one = this.#known.get(key);
+      if (one === undefined || !this.#waiting.has(one) || one.work / priority >= leastRank) continue;
+      best = one;
+      leastRank = one.work / priority;
+    }
     return best;
   }
 
@@ -159,8 +209,10 @@ export class SweepFrontier {
   #offer(choice: SweepPoint, work: number): void {
     const known = this.#known.get(choice.join());
     const triesSymmetry = this.#space.mayBeSymmetric && work > TINY_WORK;
-    if (known === undefined) this.#add({ choice, work, priority: this.#priorityOf(choice), triesSymmetry });
-    else if (known !== this.#defaults) known.work = Math.max(known.work, work);
+    if (known === undefined) {
+      const isOversized = isOversizedChoice(this.#space.axes, choice);
+      this.#add({ choice, work, priority: this.#priorityOf(choice), isOversized, triesSymmetry });
+    } else if (known !== this.#defaults) known.work = Math.max(known.work, work);
   }
 
   #add(candidate: Candidate): void {

@@ -35,6 +35,19 @@ export interface SweepSummary {
   readonly hasCompletedDefaults?: boolean;
   /** The bounds and faults whose ranges may have put another value in place of the default, with that value. */
   readonly movedDefaults?: Assignments;
+  /** For a library with features, those that no complete search has had at the default size, with each usual input. */
+  readonly uncoveredFeatures?: readonly string[];
+  /** Present only if slow calls of a harness have taken much of the time. */
+  readonly slowCalls?: SlowCalls;
+}
+
+/** The calls that the quick searches and random runs of this machine have made. */
+export interface SlowCalls {
+  readonly calls: number;
+  /** The sum of their times. */
+  readonly seconds: number;
+  /** What takes most of that time. On a busy machine, calls wait for a free core. Absent where the system does not tell. */
+  readonly cause?: "computing" | "waiting" | "busy-machine";
 }
 
 export interface PassedSweepPoint {

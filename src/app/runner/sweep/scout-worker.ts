@@ -18,6 +18,7 @@ import type { SweepSearchTask, SweepTaskReport } from "../../../verdicts/sweep/t
 import type { ViolationSignature } from "../../../verdicts/triage/signature.ts";
 import { allowedReductionSetup } from "../plan/reductions.ts";
 import { releaseMemory } from "../process/release-memory.ts";
+import { type CallTimes, timeCallsInto } from "./call-times.ts";
 import { type CandidateViolation, endsInKnownException, firstNewCandidateViolation } from "./known-scout.ts";
 import { runNoveltySearch } from "./novelty-scout.ts";
 import { SweepWorkMeter, type WorkMeterOptions } from "./slice.ts";
@@ -30,6 +31,8 @@ export interface SweepScoutTask extends WorkMeterOptions, Pick<SweepSearchTask, 
   readonly maxBytes: number;
   /** The violations that it goes past. To tell others from them, a search may take its slice once more. */
   readonly known?: readonly ViolationSignature[];
+  /** The scout adds the times of its calls to these. */
+  readonly callTimes?: CallTimes;
 }
 
 /** The longest random run. */
@@ -72,6 +75,7 @@ const MIN_PERMUTATIONS = 6;
 let leftBytes = 0;
 
 export default async function runSweepScout(task: SweepScoutTask): Promise<SweepScoutResult> {
+  if (task.callTimes !== undefined) timeCallsInto(task.callTimes);
   const instance = await instanceFor(task);
   if (task.method === "random") return runAtRandom(instance, task);
   return (task.method === "novelty" ? tryNovelty(instance, task) : undefined) ?? search(instance, task);

@@ -2,6 +2,7 @@
 
 import type { Piscina } from "piscina";
 import { workerPool } from "../../../search/explore/threads/worker-pool.ts";
+import { newCallTimes, sumOfCallTimes } from "./call-times.ts";
 import type { SweepScoutResult, SweepScoutTask } from "./scout-worker.ts";
 
 export interface SweepScoutPool {
@@ -23,6 +24,8 @@ const LOADING_SECONDS = 2;
 /** Threads of this process. They start on first use. */
 export class LocalSweepScoutPool implements SweepScoutPool {
   readonly threads: number;
+  /** Those of all tasks that have ended, or were stopped. */
+  callTimes = newCallTimes();
   readonly #stepSeconds: number;
   #pool: Promise<Piscina> | undefined;
 
@@ -35,6 +38,7 @@ export class LocalSweepScoutPool implements SweepScoutPool {
     const module = new URL("./scout-worker.js", import.meta.url);
     this.#pool ??= workerPool({ module, threads: this.threads, keepsIdle: true });
     const pulse = new Int32Array(new SharedArrayBuffer(4));
+    const callTimes = newCallTimes();
     const stuck = new AbortController();
     let lastPulse = 0;
     const watch = setInterval(
@@ -46,13 +50,14 @@ export class LocalSweepScoutPool implements SweepScoutPool {
     );
     try {
       return await (await this.#pool).run(
-        { ...task, pulse },
+        { ...task, pulse, callTimes },
         { signal: AbortSignal.any([signal, stuck.signal]) },
       );
     } catch {
       return undefined;
     } finally {
       clearInterval(watch);
+      this.callTimes = sumOfCallTimes(this.callTimes, callTimes);
     }
   }
 

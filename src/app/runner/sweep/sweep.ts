@@ -29,6 +29,7 @@ import { yieldToEventLoop } from "../process/event-loop.ts";
 import { ProgramError, UsageError } from "../process/usage-error.ts";
 import { startDeadlineTimer } from "../run/clock.ts";
 import type { RunResources, RunSettings } from "../run/run-context.ts";
+import { slowCallsOf } from "./call-times.ts";
 import { SweepFindings } from "./findings.ts";
 import { type SweepCacheEntry, type SweepChoiceResult, SweepResultCache } from "./kept-results.ts";
 import { unresolvedViolationWarning } from "./kept-violations.ts";
@@ -64,13 +65,15 @@ export async function runSweep(
   const local = new LocalSweepScoutPool(settings.workers, settings.stepSeconds);
   const scouts = (await settings.shareScouts?.(local)) ?? local;
   try {
-    return await new Sweeper(plan, { settings, resources, scouts, kept }).run();
+    return await new Sweeper(plan, { settings, resources, scouts, local, kept }).run();
   } finally {
     await scouts.close();
   }
 }
 
 interface SweepMeans extends SweepResources {
+  /** The scouts of this machine. */
+  readonly local: LocalSweepScoutPool;
   readonly kept: SweepResultCache | undefined;
 }
 
@@ -103,7 +106,7 @@ class Sweeper {
     this.#isLibrary = space.isLibrary;
     this.#seed = this.#sweep.seed ?? randomInt(MAX_SEED);
     this.#scheduler = new SweepScheduler(space, this.#seed);
-    this.#table = new SweepTable(space.axes, space.isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
+    this.#table = new SweepTable(space, space.isLibrary ? LIBRARY_CHECK : MODEL_CHECK);
     this.#searches = new SweepSearches(means, this.#findings);
     // The time starts only now, since it may take minutes to build the harness with each feature.
     this.#start = performance.now();
@@ -327,6 +330,8 @@ class Sweeper {
     const searched = [...this.#searched.values()];
     const refusal = this.#refusal;
     const { movedDefaults } = this.#sweep;
+    const { uncoveredFeatures } = this.#scheduler;
+    const slowCalls = slowCallsOf(this.#means.local.callTimes, seconds);
     const sweep = {
       held: rows.map(({ assumptions: _, ...held }) => held),
       searched: searched.length,
@@ -337,6 +342,8 @@ class Sweeper {
       seed: this.#seed,
       hasCompletedDefaults: this.#scheduler.hasCompletedDefaults,
       ...(Object.keys(movedDefaults).length > 0 && { movedDefaults }),
+      ...(uncoveredFeatures && { uncoveredFeatures }),
+      ...(slowCalls && { slowCalls }),
       ...(refusal && { refusal }),
       ...(unconfirmed.size > 0 && { unconfirmed: [...unconfirmed] }),
     };

@@ -1,6 +1,12 @@
 /** The table of a sweep: the largest choices that hold, and those that a scout has finished and that still need their check. */
 
-import { isSweepPointAtLeast, type SweepAxis, type SweepPoint } from "../../../verdicts/sweep/axes.ts";
+import {
+  isSweepPointAtLeast,
+  type SweepAxis,
+  type SweepPoint,
+  type SweepSpace,
+} from "../../../verdicts/sweep/axes.ts";
+import { featuresCoveredBy } from "../../../verdicts/sweep/feature-coverage.ts";
 import type { PassedSweepPoint } from "../../../verdicts/sweep/summary.ts";
 import type { SweepTaskReport } from "../../../verdicts/sweep/turn.ts";
 
@@ -20,6 +26,8 @@ export interface ScoutedSweepChoice {
   readonly states: number;
   /** A guess of the work of its check. */
   readonly work: number;
+  /** The features of a library that its row would cover. */
+  readonly features: readonly SweepAxis[];
 }
 
 /** How far a sweep has got. */
@@ -33,7 +41,10 @@ export interface SweepProgress {
 /** Checks get the last part of a sweep's time, since a violation makes the table needless. */
 const LAST_PART = 0.15;
 /** Before that, they get these parts of the work: until there is a row, and from then on. */
-const [FIRST_ROW_PART, EARLY_PART] = [0.2, 0.05];
+const FIRST_ROW_PART = 0.2;
+const EARLY_PART = 0.05;
+/** While a feature of a library has no row, they get this further part of the work that comes after so many units. */
+const FOR_FEATURES = { part: 0.25, after: 45 };
 /** A check begins at the latest when so many times its guess is left. */
 const MARGIN = 1.5;
 /** While other searches wait, a check must be worth this part of the largest row of its size. */
@@ -44,13 +55,19 @@ const SMALL_WORTH = 1 / 100;
 
 export class SweepTable {
   readonly #axes: readonly SweepAxis[];
+  readonly #isLibrary: boolean;
   readonly #checkCost: SweepCheckCostEstimate;
   #rows: { readonly choice: SweepPoint; readonly row: SweepRow }[] = [];
   #scouted: ScoutedSweepChoice[] = [];
   /** The guesses for the checks that have begun. */
   #checkedWork = 0;
+  readonly #coveredFeatures = new Set<SweepAxis>();
 
-  constructor(axes: readonly SweepAxis[], checkCost: SweepCheckCostEstimate) {
+  constructor(
+    { axes, isLibrary }: Pick<SweepSpace, "axes" | "isLibrary">,
+    checkCost: SweepCheckCostEstimate,
+  ) {
+    this.#isLibrary = isLibrary;
     this.#checkCost = checkCost;
     this.#axes = axes;
   }
@@ -65,6 +82,7 @@ export class SweepTable {
   }
 
   add(choice: SweepPoint, row: SweepRow): void {
+    for (const feature of this.#featuresOf(choice)) this.#coveredFeatures.add(feature);
     if (this.#hasAtLeast(choice)) return;
     const isLeft = (other: { readonly choice: SweepPoint }): boolean =>
       !isSweepPointAtLeast(this.#axes, choice, other.choice);
@@ -75,7 +93,12 @@ export class SweepTable {
   addScouted(choice: SweepPoint, { states, work }: Pick<SweepTaskReport, "states" | "work">): void {
     const cost = this.#checkCost;
     if (!this.#hasAtLeast(choice))
-      this.#scouted.push({ choice, states, work: cost.fixed + cost.timesScout * work });
+      this.#scouted.push({
+        choice,
+        states,
+        work: cost.fixed + cost.timesScout * work,
+        features: this.#featuresOf(choice),
+      });
   }
 
   /** The scouted choice whose check should begin now. The clock only leaves out checks that would take too long, and starts the last ones. */
@@ -84,12 +107,32 @@ export class SweepTable {
     const pace = Math.max(1, (threads * seconds) / Math.max(1, work + this.#checkedWork));
     const left = secondsLeft / pace;
     const last = (LAST_PART * (seconds + secondsLeft)) / pace;
+    const ofFeature = this.isEmpty ? undefined : this.#bestOfNewFeature(Math.min(left, last));
+    if (ofFeature !== undefined) {
+      const granted = EARLY_PART * work + FOR_FEATURES.part * Math.max(0, work - FOR_FEATURES.after);
+      return ofFeature.work <= granted - this.#checkedWork || left < last ? ofFeature : undefined;
+    }
     const best = this.isEmpty
       ? (this.bestScouted(Math.min(left, 2 * last)) ?? this.bestScouted(left))
       : this.bestScouted(Math.min(left, last), MIN_WORTH);
     if (best === undefined) return undefined;
     const saved = (this.isEmpty ? FIRST_ROW_PART : EARLY_PART) * work - this.#checkedWork;
     return best.work <= saved || left < Math.max(last, MARGIN * best.work) ? best : undefined;
+  }
+
+  /** The cheapest check of a feature that has no row. The budgets that every check names come before the optional features. */
+  #bestOfNewFeature(work: number): ScoutedSweepChoice | undefined {
+    const isNew = (feature: SweepAxis): boolean => !this.#coveredFeatures.has(feature);
+    const fitting = this.#scouted
+      .filter((one) => one.work <= work && one.features.some(isNew))
+      .sort((a, b) => a.work - b.work);
+    return (
+      fitting.find((one) => one.features.some((axis) => isNew(axis) && axis.kind === "budget")) ?? fitting[0]
+    );
+  }
+
+  #featuresOf(choice: SweepPoint): SweepAxis[] {
+    return this.#isLibrary ? featuresCoveredBy(this.#axes, choice) : [];
   }
 
   /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */

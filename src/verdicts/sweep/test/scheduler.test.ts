@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
-import { assignmentsOfSweepPoint, type SweepSpace } from "../axes.ts";
+import { assignmentsOfSweepPoint, axisHasSwarmFeature, type SweepSpace } from "../axes.ts";
 import { SweepScheduler } from "../scheduler.ts";
 import { SwarmScheduler } from "../swarm.ts";
 import type { SearchMethod, SweepSearchTask } from "../turn.ts";
@@ -31,8 +31,9 @@ test("a sweep schedules the same searches for the same seed, and different searc
   expect(turnsOf(LIBRARY)).not.toEqual(turnsOf(LIBRARY, { seed: 2 }));
 });
 
-test("each method gets its share of a library's sweep, and a model gets no novelty searches", () => {
-  const turns = turnsOf(LIBRARY);
+test("each method gets its share of the sweep of a library without features, and a model gets no novelty searches", () => {
+  const axes = LIBRARY.axes.filter((one) => !axisHasSwarmFeature(one));
+  const turns = turnsOf(modelSpace(axes, { isLibrary: true }));
   const parts = (["exhaustive", "novelty", "random"] as const).map((method) => workOf(turns, method) / 300);
   expect(parts).toEqual([0.2, 0.6, 0.2].map((part) => expect.closeTo(part, 0.7)));
   expect(workOf(turnsOf({ ...LIBRARY, isLibrary: false }), "novelty")).toBe(0);

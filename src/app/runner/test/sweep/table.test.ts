@@ -11,8 +11,8 @@ const AXES: SweepAxis[] = [
 type Entries = readonly (readonly [choice: SweepPoint, states: number])[];
 
 /** A check takes a second for each thousand states. */
-function tableOf(rows: Entries, scouted: Entries): SweepTable {
-  const table = new SweepTable(AXES, { fixed: 0, timesScout: 1 });
+function tableOf(rows: Entries, scouted: Entries, isLibrary = false): SweepTable {
+  const table = new SweepTable({ axes: AXES, isLibrary }, { fixed: 0, timesScout: 1 });
   for (const [choice, states] of rows)
     table.add(choice, { bounds: {}, faults: {}, states, seconds: 0, repeat: "", assumptions: [] });
   for (const [choice, states] of scouted) table.addScouted(choice, { states, work: states / 1000 });
@@ -60,4 +60,18 @@ test("a sweep delays a full check until enough other work is done or its time is
   expect([70, 90, 99].map((seconds) => isDue(seconds, { limit: 100 }))).toEqual([false, true, false]);
   // It would not fit into the last part of the time.
   expect(isDue(90, { limit: 100, pace: 4 })).toBe(false);
+});
+
+test("a library's sweep checks a feature without a row at the default size before a far larger choice", () => {
+  const scouted: Entries = [
+    [[3, 3, 0], 20_000],
+    [[2, 1, 1], 10],
+    [[3, 2, 1], 9000],
+    [[3, 1, 1], 500],
+  ];
+  const dueAfter = (row: SweepPoint) =>
+    tableOf([[row, 100]], scouted, true).due({ work: 270, seconds: 270, secondsLeft: 30, threads: 1 })
+      ?.choice;
+  expect(dueAfter([3, 1, 0])).toEqual([3, 1, 1]);
+  expect(dueAfter([3, 1, 1])).toEqual([3, 3, 0]);
 });
