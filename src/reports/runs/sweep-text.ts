@@ -78,8 +78,8 @@ function featureLines({ uncoveredFeatures: names, searched }: SweepSummary): str
 }
 
 const ADVICE_BY_CAUSE = {
-  waiting:
-    "they mostly wait, as for a disk or a sleep; keep a library's files in the folder that MUCHADO_SCRATCH names",
+  disk: "they write to a disk, and probably wait for it; keep the library's files in the folder that MUCHADO_SCRATCH names",
+  waiting: "they mostly wait; look for a real sleep, or for input and output",
   computing: "they mostly compute; each call starts a node anew and dumps it, so make both cheap",
   "busy-machine": "they mostly wait for a free core; use fewer --workers, or a machine that is less busy",
 };

@@ -46,8 +46,8 @@ export interface SlowCalls {
   readonly calls: number;
   /** The sum of their times. */
   readonly seconds: number;
-  /** What takes most of that time. On a busy machine, calls wait for a free core. Absent where the system does not tell. */
-  readonly cause?: "computing" | "waiting" | "busy-machine";
+  /** What takes most of that time. With `disk`, each call writes to one. On a busy machine, calls wait for a free core. Absent where the system does not tell. */
+  readonly cause?: "computing" | "disk" | "waiting" | "busy-machine";
 }
 
 export interface PassedSweepPoint {

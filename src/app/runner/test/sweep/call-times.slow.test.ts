@@ -30,9 +30,9 @@ onLinux("calls that a child of the program works on are reported as computing", 
 });
 
 test("a sweep without a row gives the time of slow calls, and does not advise to wait longer", () => {
-  const slowCalls = { calls: 4000, seconds: 100, cause: "waiting" } as const;
+  const slowCalls = { calls: 4000, seconds: 100, cause: "disk" } as const;
   const sweep = { held: [], searched: 0, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 120, slowCalls };
   const text = sweepReportLines({ ...bareRun, verdict: "inconclusive", limit: "time" }, sweep).join("\n");
-  expect(text).toMatch(/4,000 calls took 1 min 40 s, 25 ms each.*they mostly wait.*MUCHADO_SCRATCH/);
+  expect(text).toMatch(/4,000 calls took 1 min 40 s, 25 ms each.*they write to a disk.*MUCHADO_SCRATCH/);
   expect(text).not.toContain("more time");
 });

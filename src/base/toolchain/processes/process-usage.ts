@@ -1,12 +1,14 @@
-/** Reads how much of the processor a process has had. Only Linux tells that of another process without a tool. */
+/** Reads how much of the processor and the disk a process has had. Only Linux tells that of another process without a tool. */
 
 import { readdirSync, readFileSync } from "node:fs";
 
-/** The times of a process and its descendants since they began. */
-export interface ProcessorTime {
+/** What a process and its descendants have used since they began. */
+export interface ProcessUsage {
   readonly computingSeconds: number;
   /** How long their threads were ready to run, and found no free core. */
   readonly queuedSeconds: number;
+  /** What they have written to files on a disk. Files in memory and pipes do not count. */
+  readonly writtenBytes: number;
 }
 
 const TICKS_PER_SECOND = 100;
@@ -14,21 +16,23 @@ const TICKS_PER_SECOND = 100;
 const TICK_FIELDS = [11, 12, 13, 14];
 
 /** `undefined` if the process has ended, or the system does not tell. */
-export function processorTimeOf(processId: number): ProcessorTime | undefined {
+export function processUsageOf(processId: number): ProcessUsage | undefined {
   const status = textOf(`/proc/${processId}/stat`);
   if (status === "") return undefined;
   const fields = status.slice(status.lastIndexOf(")") + 2).split(" ");
   let computingSeconds = TICK_FIELDS.reduce((sum, i) => sum + Number(fields[i]), 0) / TICKS_PER_SECOND;
   let queuedSeconds = 0;
+  let writtenBytes = Number(/^write_bytes: (\d+)/m.exec(textOf(`/proc/${processId}/io`))?.[1] ?? 0);
   for (const thread of threadFoldersOf(processId)) {
     queuedSeconds += Number(textOf(`${thread}/schedstat`).split(" ")[1] ?? 0) / 1e9;
     for (const child of textOf(`${thread}/children`).match(/\d+/g) ?? []) {
-      const time = processorTimeOf(Number(child));
-      computingSeconds += time?.computingSeconds ?? 0;
-      queuedSeconds += time?.queuedSeconds ?? 0;
+      const usage = processUsageOf(Number(child));
+      computingSeconds += usage?.computingSeconds ?? 0;
+      queuedSeconds += usage?.queuedSeconds ?? 0;
+      writtenBytes += usage?.writtenBytes ?? 0;
     }
   }
-  return { computingSeconds, queuedSeconds };
+  return { computingSeconds, queuedSeconds, writtenBytes };
 }
 
 function threadFoldersOf(processId: number): string[] {
