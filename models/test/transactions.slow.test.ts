@@ -6,6 +6,7 @@ import { explore, instantiate } from "../../src/index.ts";
 import { formatError, theoremsOf } from "../../src/systems/language/load.ts";
 import { calledProcedures, concurrentCallPredicate } from "../../src/systems/language/steps/workload-gaps.ts";
 import { theoremOfInstance } from "../../src/systems/language/theorem/theorem-of.ts";
+import { sampleOf, sampleOfEach } from "../../src/test/fixtures/tiers.ts";
 
 const source = readFileSync(
   new URL("../../../models/applications/transactions.ado", import.meta.url),
@@ -53,7 +54,7 @@ test("in TM_any_two, every procedure overlaps with every other and with itself",
   expect(procedures.every((one) => procedures.every((other) => canOverlap(one, other)))).toBe(true);
 });
 
-test.each<[string, Edits]>([
+const NOT_LINEARIZABLE: [string, Edits][] = [
   [
     "the manager ignores the first NO",
     { "if (firstVote == None) { abort; }": "if (firstVote == None) { firstVote := Some(0); }" },
@@ -81,7 +82,9 @@ test.each<[string, Edits]>([
   ],
   ["an account may be overdrawn", { "this.balance + change >= 0": "this.balance + change >= -1" }],
   ["a later decision replaces the first", { "if (this.decisions[tx] == None)": "if (true)" }],
-])("TM_linearizable is violated if %s", (_, edits) => {
+];
+
+test.each(sampleOf(NOT_LINEARIZABLE, 5))("TM_linearizable is violated if %s", (_, edits) => {
   expect(endingOf("TM_linearizable", edits)).toBe("violation");
 });
 
@@ -91,7 +94,12 @@ test("an account that takes a late prepare violates TM_linearizable, but only wi
   expect(endingOf("TM_linearizable", edits, { late: 0, lost: 1 })).toBe("complete");
 });
 
-test.each<[string, string, Edits]>([
+const OTHER_MISTAKES: [theorem: string, mistake: string, Edits][] = [
+  [
+    "TM_any_two",
+    "the total is read without locks",
+    { [prepareTotal]: "balances := (read(checking), read(savings));", [commitTotal]: "" },
+  ],
   [
     "TM_any_two",
     "the manager checks the funds before it locks",
@@ -100,11 +108,6 @@ test.each<[string, string, Edits]>([
       [prepareTransfer]: `if (read(payer) < amount) { abort; } ${prepareTransfer}`,
       [prepareSpending]: `if (read(payer) < amount) { abort; } ${prepareSpending}`,
     },
-  ],
-  [
-    "TM_any_two",
-    "the total is read without locks",
-    { [prepareTotal]: "balances := (read(checking), read(savings));", [commitTotal]: "" },
   ],
   [
     "TM_any_two",
@@ -203,9 +206,14 @@ test.each<[string, string, Edits]>([
     "a late request lowers the log's mark",
     { "if (tx.number > this.forgotten[tx.manager])": "if (true)" },
   ],
-])("%s is violated if %s", (theorem, _, edits) => {
-  expect(endingOf(theorem, edits)).toBe("violation");
-});
+];
+
+test.each(sampleOfEach(OTHER_MISTAKES, ([theorem]) => theorem, 1))(
+  "%s is violated if %s",
+  (theorem, _, edits) => {
+    expect(endingOf(theorem, edits)).toBe("violation");
+  },
+);
 
 test.each<[string, Edits]>([
   ["a manager uses an id twice", { "this.begun := this.begun + 1;": "this.begun := 1;" }],

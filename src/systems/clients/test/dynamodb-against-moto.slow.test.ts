@@ -1,6 +1,6 @@
 import { expect, onTestFinished, test } from "vitest";
 import { Random } from "../../../base/random.ts";
-import { scaled, TEST_SEED } from "../../../test/fixtures/tiers.ts";
+import { isLong, TEST_SEED } from "../../../test/fixtures/tiers.ts";
 import { dynamodb } from "../services/dynamodb/dynamodb.ts";
 import { comparableAnswer } from "./fixtures/dynamodb-answers.ts";
 import { lacksMoto, startMoto } from "./fixtures/moto.ts";
@@ -13,7 +13,7 @@ import {
 } from "./fixtures/random-dynamodb-requests.ts";
 import { type SdkFields, sdkClientAt, sdkClientOf } from "./fixtures/sdk.ts";
 
-const REQUESTS = scaled(2000);
+const REQUESTS = isLong ? 4000 : 600;
 
 const EXPECTED_OUTCOMES = [
   ...["CreateTable", ...RANDOM_COMMANDS].map((command) => `${command} ok`),

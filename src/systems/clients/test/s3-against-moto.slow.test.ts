@@ -2,7 +2,7 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
-import { scaled, TEST_SEED } from "../../../test/fixtures/tiers.ts";
+import { isLong, TEST_SEED } from "../../../test/fixtures/tiers.ts";
 import { type S3View, s3 } from "../services/s3/s3.ts";
 import { lacksMoto, type MotoServer, startMoto } from "./fixtures/moto.ts";
 import {
@@ -13,7 +13,7 @@ import {
 } from "./fixtures/random-s3-requests.ts";
 import { type SdkClient, type SdkFields, sdkClientAt, sdkClientOf } from "./fixtures/sdk.ts";
 
-const REQUESTS = scaled(2000);
+const REQUESTS = isLong ? 4000 : 600;
 
 /**
  * The requests that are not sent, because moto does not answer them as AWS documents. docs/reference/s3.md lists them, and the

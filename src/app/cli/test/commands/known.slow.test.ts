@@ -4,6 +4,7 @@ import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { check, exitCodeOf } from "../../../../index.ts";
 import { schemaErrors } from "../../../../reports/test/fixtures/schemas.ts";
+import { isLong } from "../../../../test/fixtures/tiers.ts";
 import type { Run } from "../../../../verdicts/judge/run.ts";
 import { templateFiles } from "../../../runner/init.ts";
 import { muchado, project } from "../fixtures/command.ts";
@@ -180,26 +181,31 @@ describe.concurrent("known violations", () => {
     expect(existsSync(join(cwd, "kept/m.js.violations.json"))).toBe(false);
   });
 
-  test("of a library pass ci, but a new defect that violates the same property fails ci", async () => {
-    const files = templateFiles("javascript") as { readonly [name: string]: string };
-    const localRead = '    if (command[0] === "read") return this.io.reply(client, this.register);\n';
-    const withReadBefore = (line: string): string =>
-      files["replica.ts"]!.replace(line, `${localRead}${line}`);
-    const runs = [{ target: "model.ts", bounds: { request: 2, prepared: 1 }, properties: ["linearizable"] }];
-    const cwd = project({
-      ...files,
-      "muchado.config.ts": `export default ${JSON.stringify({ runs })};`,
-      "replica.ts": withReadBefore("    this.log = [...this.log, {"),
-    });
-    expect((await run(cwd, "ci --accept")).exitCode).toBe(0);
-    expect((await run(cwd, "ci")).stdout).toMatch(/✓ model.ts .* one known violation/);
-    // Followers now answer reads too. The kinds of step are the same, but it takes one election less.
-    const planted = files["replica.ts"]!.replace(/ {2}submit\(.*\n/, (line) => line + localRead);
-    writeFileSync(join(cwd, "replica.ts"), planted);
-    const failed = await resultOf(cwd, "ci --reporter junit=report.xml");
-    expect([failed.exitCode, endsOfNew(failed)]).toEqual([1, ["request read"]]);
-    expect(readFileSync(join(cwd, "report.xml"), "utf8")).toContain('type="violated"');
-  });
+  test.runIf(isLong)(
+    "of a library pass ci, but a new defect that violates the same property fails ci",
+    async () => {
+      const files = templateFiles("javascript") as { readonly [name: string]: string };
+      const localRead = '    if (command[0] === "read") return this.io.reply(client, this.register);\n';
+      const withReadBefore = (line: string): string =>
+        files["replica.ts"]!.replace(line, `${localRead}${line}`);
+      const runs = [
+        { target: "model.ts", bounds: { request: 2, prepared: 1 }, properties: ["linearizable"] },
+      ];
+      const cwd = project({
+        ...files,
+        "muchado.config.ts": `export default ${JSON.stringify({ runs })};`,
+        "replica.ts": withReadBefore("    this.log = [...this.log, {"),
+      });
+      expect((await run(cwd, "ci --accept")).exitCode).toBe(0);
+      expect((await run(cwd, "ci")).stdout).toMatch(/✓ model.ts .* one known violation/);
+      // Followers now answer reads too. The kinds of step are the same, but it takes one election less.
+      const planted = files["replica.ts"]!.replace(/ {2}submit\(.*\n/, (line) => line + localRead);
+      writeFileSync(join(cwd, "replica.ts"), planted);
+      const failed = await resultOf(cwd, "ci --reporter junit=report.xml");
+      expect([failed.exitCode, endsOfNew(failed)]).toEqual([1, ["request read"]]);
+      expect(readFileSync(join(cwd, "report.xml"), "utf8")).toContain('type="violated"');
+    },
+  );
 });
 
 describe.concurrent("distinct violations", () => {

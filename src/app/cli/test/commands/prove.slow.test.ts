@@ -57,7 +57,7 @@ describe("muchado prove", () => {
     expect([exitCode, violation.name, violation.bounds]).toEqual([1, "single", { nodes: 7 }]);
   });
 
-  test("does not prove a defect that needs seven nodes, which a check misses", async () => {
+  test.runIf(isLong)("does not prove a defect that needs seven nodes, which a check misses", async () => {
     const here = project(
       election({ quorum: "Math.min(3, Math.floor(nodes / 2) + 1) + (nodes === 6 ? 1 : 0)" }),
     );

@@ -27,9 +27,8 @@ test.for([
   ["lock.ado", "mutex"],
   ["kv-lock.ado", "KV_correct"],
   ["kv-lock-free.ado", "KV_free_correct"],
-  ["two-phase-commit.ado", "TM_repaired_settles"],
   ...(isLong
-    ? ["agrees", "commits_only_what_all_want", "two_transactions", "transaction"].map((name) => [
+    ? ["settles", "agrees", "commits_only_what_all_want", "two_transactions", "transaction"].map((name) => [
         "two-phase-commit.ado",
         `TM_repaired_${name}`,
       ])

@@ -17,7 +17,7 @@ const tried = [
   ...mutants.filter(({ model }) => isAlways(model.name)),
   ...sampleOf(
     mutants.filter(({ model }) => !isAlways(model.name)),
-    3,
+    2,
   ),
 ];
 
