@@ -16,7 +16,7 @@ import {
   type SweepSpace,
   sweepPointSubsumes,
 } from "./axes.ts";
-import { choicesOfEachFeature, featuresCoveredBy, isOversizedChoice } from "./feature-coverage.ts";
+import { FeatureCoverage, isOversizedChoice } from "./feature-coverage.ts";
 import { isCompleteUnreducedSearch, type SweepSearchTask, type SweepTaskReport } from "./turn.ts";
 
 interface Candidate {
@@ -36,8 +36,6 @@ const GROWTH = 4;
 /** The priority falls by this factor with each step beyond a default. */
 const STEP = 3;
 const DEFAULTS_WORK = 0.5;
-/** The priorities of a feature's choices among those that are owed. */
-const OWED_PRIORITY = { least: 8, further: 1 };
 /** A choice is no longer owed once its cost for its priority is higher. Otherwise one costly feature would hold back all sizes for good. */
 const MAX_OWED_RANK = 16;
 
@@ -71,15 +69,14 @@ export class SweepFrontier {
   #largest: SweepPoint[] = [];
   /** Larger budgets would fail too. */
   readonly #failed: SweepPoint[] = [];
-  /** The priority of each choice that tries a feature alone. */
-  readonly #owed = new Map<string, number>();
-  readonly #coveredFeatures = new Set<SweepAxis>();
+  readonly #features: FeatureCoverage;
 
   constructor(space: SweepSpace) {
     const { axes } = space;
     const { minSlice, defaultsPriority: priority, starts } = space.isLibrary ? OF_LIBRARY : OF_MODEL;
     this.#space = space;
     this.#minSlice = minSlice;
+    this.#features = new FeatureCoverage(space);
     this.#defaults = {
       choice: axes.map(({ usual }) => usual),
       work: DEFAULTS_WORK,
@@ -93,11 +90,7 @@ export class SweepFrontier {
       const choice = axes.map((axis) => (isLeast(axis) && axis.kind !== "cut-off" ? axis.min : axis.usual));
       this.#offer(choice, TINY_WORK);
     }
-    for (const { least, further } of space.isLibrary ? choicesOfEachFeature(axes) : []) {
-      for (const choice of further) this.#owed.set(choice.join(), OWED_PRIORITY.further);
-      this.#owed.set(least.join(), OWED_PRIORITY.least);
-      this.#offer(least, TINY_WORK);
-    }
+    for (const least of this.#features.leastChoices) this.#offer(least, TINY_WORK);
   }
 
   get hasCandidates(): boolean {
@@ -108,11 +101,8 @@ export class SweepFrontier {
     return this.#isCovered(this.#defaults.choice);
   }
 
-  /** The names of the features that no complete search has covered; `undefined` unless the target is a library with features. */
   get uncoveredFeatures(): string[] | undefined {
-    if (this.#owed.size === 0) return undefined;
-    const features = this.#space.axes.filter(axisHasSwarmFeature);
-    return features.flatMap((axis) => (this.#coveredFeatures.has(axis) ? [] : axis.name));
+    return this.#features.uncovered;
   }
 
   /** `undefined` if no candidate waits. A search that is under way may still bring some. */
@@ -141,15 +131,15 @@ export class SweepFrontier {
     return undefined;
   }
 
-  settle({ choice, work: slice }: SweepSearchTask, report: SweepTaskReport): void {
+  settle(turn: SweepSearchTask, report: SweepTaskReport): void {
+    const { choice, work: slice } = turn;
     const { axes } = this.#space;
     const isCut = report.ending === "cut";
     const work = Math.max(TINY_WORK, GROWTH * (isCut ? slice : report.work));
     if (report.ending === "failed") this.#failed.push(choice);
     if (isCompleteUnreducedSearch(report))
       this.#largest = [...this.#largest.filter((other) => !this.#covers(choice, other)), choice];
-    if (report.ending === "complete" && !report.isReduced)
-      for (const feature of featuresCoveredBy(axes, choice)) this.#coveredFeatures.add(feature);
+    for (const smaller of this.#features.settle(turn, report)) this.#offer(smaller, TINY_WORK);
     if (isCut || (report.isReduced && report.ending !== "failed")) {
       const candidate = this.#known.get(choice.join())!;
       candidate.work = work;
@@ -188,8 +178,8 @@ export class SweepFrontier {
   #bestOwed(): Candidate | undefined {
     let best: Candidate | undefined;
     let leastRank = MAX_OWED_RANK;
-    for (const [key, priority] of this.#owed) {
-      const one = this.#known.get(key);
+    for (const { choice, priority } of this.#features.owed) {
+      const one = this.#known.get(choice.join());
       if (one === undefined || !this.#waiting.has(one) || one.work / priority >= leastRank) continue;
       best = one;
       leastRank = one.work / priority;

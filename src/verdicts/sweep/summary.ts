@@ -35,7 +35,7 @@ export interface SweepSummary {
   readonly hasCompletedDefaults?: boolean;
   /** The bounds and faults whose ranges may have put another value in place of the default, with that value. */
   readonly movedDefaults?: Assignments;
-  /** For a library with features, those that no complete search has had at the default size, with each usual input. */
+  /** For a library with features, those that no complete search has had at the default size. */
   readonly uncoveredFeatures?: readonly string[];
   /** Present only if slow calls of a harness have taken much of the time. */
   readonly slowCalls?: SlowCalls;

@@ -6,7 +6,11 @@ import {
   type SweepPoint,
   type SweepSpace,
 } from "../../../verdicts/sweep/axes.ts";
-import { featuresCoveredBy } from "../../../verdicts/sweep/feature-coverage.ts";
+import {
+  countAbsentInputs,
+  featuresCoveredBy,
+  isCoveringChoice,
+} from "../../../verdicts/sweep/feature-coverage.ts";
 import type { PassedSweepPoint } from "../../../verdicts/sweep/summary.ts";
 import type { SweepTaskReport } from "../../../verdicts/sweep/turn.ts";
 
@@ -26,7 +30,7 @@ export interface ScoutedSweepChoice {
   readonly states: number;
   /** A guess of the work of its check. */
   readonly work: number;
-  /** The features of a library that its row would cover. */
+  /** The features and the usual faults of a library that its row would cover. */
   readonly features: readonly SweepAxis[];
 }
 
@@ -120,19 +124,23 @@ export class SweepTable {
     return best.work <= saved || left < Math.max(last, MARGIN * best.work) ? best : undefined;
   }
 
-  /** The cheapest check of a feature that has no row. The budgets that every check names come before the optional features. */
+  /** The cheapest check of a feature that has no row, with all usual inputs if it can. The budgets that every check names come before the optional features. */
   #bestOfNewFeature(work: number): ScoutedSweepChoice | undefined {
     const isNew = (feature: SweepAxis): boolean => !this.#coveredFeatures.has(feature);
+    const absentIn = ({ choice }: ScoutedSweepChoice): number => countAbsentInputs(this.#axes, choice);
     const fitting = this.#scouted
       .filter((one) => one.work <= work && one.features.some(isNew))
-      .sort((a, b) => a.work - b.work);
+      .sort((a, b) => absentIn(a) - absentIn(b) || a.work - b.work);
     return (
       fitting.find((one) => one.features.some((axis) => isNew(axis) && axis.kind === "budget")) ?? fitting[0]
     );
   }
 
   #featuresOf(choice: SweepPoint): SweepAxis[] {
-    return this.#isLibrary ? featuresCoveredBy(this.#axes, choice) : [];
+    const axes = this.#axes;
+    if (!this.#isLibrary || !isCoveringChoice(axes, choice)) return [];
+    const usualFaults = axes.filter(({ isFault, usual }, i) => isFault && usual > 0 && choice[i]! > 0);
+    return [...featuresCoveredBy(axes, choice), ...usualFaults];
   }
 
   /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */

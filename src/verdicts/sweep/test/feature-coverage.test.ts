@@ -77,6 +77,18 @@ test("a feature is not covered by a vacuous search, or by a search of a smaller 
   expect(sweepOf(150, usualCost, isVacuous).uncovered).toEqual(["heartbeat"]);
 });
 
+test("a feature that happens only together with another is covered together with that", () => {
+  const isVacuous = (at: Values): boolean => at.election === 0 || (at.option0 === 1 && at.snapshot === 0);
+  expect(sweepOf(150, usualCost, isVacuous).uncovered).toEqual([]);
+});
+
+test("a feature that is too costly beside a request is covered without one", () => {
+  const { searches, uncovered } = sweepOf(150, (at) => (at.option0 && at.request ? Infinity : usualCost(at)));
+  const slices = searches.filter(({ choice }) => valuesOf(choice).option0 === 1).map(({ work }) => work);
+  expect(uncovered).toEqual([]);
+  expect(Math.max(...slices)).toBeLessThan(16);
+});
+
 test("a sweep of a model that is no library reports no features", () => {
   expect(new SweepScheduler(modelSpace(AXES), 1).uncoveredFeatures).toBeUndefined();
 });
