@@ -12,12 +12,18 @@ import { HostError } from "../host-error.ts";
 const KEY = "muchado:broker";
 /** The path of a socket has at most 103 bytes on macOS, and the broker's names take the rest. */
 const LONGEST_FOLDER_BYTES = 70;
+/** The path of a scratch folder that the broker has made, in memory or in its private folder. */
+const SCRATCH_PATH = /(?:[\\/][\w.~-]+)*[\\/]muchado-\w{6}[\\/]scratch-\d+/g;
 
 /** Where the broker listens, or soon will: a socket in a private folder, or a named pipe. */
 export function processBrokerAddress(): string {
   if (getEnvironmentData(KEY) === undefined) setEnvironmentData(KEY, startBroker());
   return getEnvironmentData(KEY) as string;
 }
+
+/** A text with a fixed name in place of each scratch folder, whose path differs from one process to the next. */
+export const withoutScratchPaths = (text: string): string =>
+  text.replaceAll(SCRATCH_PATH, () => "$MUCHADO_SCRATCH");
 
 function startBroker(): string {
   const isWindows = process.platform === "win32";

@@ -6,7 +6,7 @@
  */
 
 import { getOrCreate } from "../../../../base/get-or-create.ts";
-import { processBrokerAddress } from "../../../../base/toolchain/processes/broker.ts";
+import { processBrokerAddress, withoutScratchPaths } from "../../../../base/toolchain/processes/broker.ts";
 import type { LaunchRequest, ProcessExit } from "../../../../base/toolchain/processes/broker-process.ts";
 import { RunningProgram } from "../../../../base/toolchain/processes/running-program.ts";
 import { executableDigestsByCode, foreignCodeCallHooks } from "../../../../modelling/model/foreign-code.ts";
@@ -83,7 +83,8 @@ export class ChildProcessHost implements Host {
     try {
       const { exits, ...outcome } = this.#call(inputs);
       if (exits) this.endProcess();
-      return outcome;
+      // The text of a failure goes into the signature of its violation, which must be the same in each run.
+      return "failure" in outcome ? { failure: withoutScratchPaths(outcome.failure) } : outcome;
     } catch (error) {
       this.endProcess();
       throw error;

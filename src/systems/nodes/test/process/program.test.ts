@@ -16,6 +16,14 @@ const command = [
 
 testHost("a program", () => program({ command, callSeconds: 0.7 }));
 
+test("a failure that names the scratch folder has the same text in each process", () => {
+  const source = `require("node:readline").createInterface(process.stdin).on("line", () =>
+    console.log(JSON.stringify({ failure: "open " + process.env.MUCHADO_SCRATCH + "/wal: no such file" })));`;
+  expect(program({ command: [process.execPath, "-e", source] }).run(firing())).toEqual({
+    failure: "open $MUCHADO_SCRATCH/wal: no such file",
+  });
+});
+
 describe("a node's program", () => {
   const host = program({ command });
 
