@@ -68,11 +68,12 @@ function defaultsLines({ hasCompletedDefaults, movedDefaults }: SweepSummary): s
   ];
 }
 
-function featureLines({ uncoveredFeatures: names, searched }: SweepSummary): string[] {
+function featureLines({ uncoveredFeatures: names, searched, movedDefaults }: SweepSummary): string[] {
   if (names === undefined || searched === 0) return [];
+  const moved = movedDefaults ? `, but with ${escapeUnprintable(assignmentsText(movedDefaults))}` : "";
   return [
     names.length === 0
-      ? "a quick search of each feature was completed at the default size"
+      ? `a quick search of each feature was completed at the default size${moved}`
       : `no quick search at the default size was completed with: ${escapeUnprintable(names.join(", "))}`,
   ];
 }

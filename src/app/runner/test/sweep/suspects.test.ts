@@ -136,3 +136,10 @@ test("a sweep says whether it has completed the default bounds", () => {
     })[1],
   ).toBe("the quick search of the default bounds, but with nodes=2, crash=0, was completed");
 });
+
+test("a sweep that has covered each feature names the values that the user has put in place of defaults", () => {
+  const sweep = { held: [], searched: 9, recalled: 0, vacuous: 0, randomRuns: 0, seconds: 0 };
+  expect(sweepReportLines(BLANK, { ...sweep, uncoveredFeatures: [], movedDefaults: { nodes: 2 } })[1]).toBe(
+    "a quick search of each feature was completed at the default size, but with nodes=2",
+  );
+});
