@@ -21,6 +21,8 @@ export interface ViolationRecipe {
   /** Those that its check was asked for; by default the user's. */
   readonly reductions?: readonly AskedReduction[];
   readonly random?: SeededRun;
+  /** The smaller bounds at which a random run was reported. */
+  readonly reportedAt?: Pick<Run, "bounds" | "faults">;
 }
 
 export interface SavedSweepViolation extends ViolationRecipe {
@@ -64,16 +66,17 @@ export class SweepViolationStore {
     return this.#all.filter(({ target }) => target === this.#target);
   }
 
-  /** Drops those that have been accepted since. One without an id is recognized by where it was found. */
+  /** Drops those that have been accepted since. One without an id is recognized by where it was found or reported. */
   dropKnown(entries: readonly KnownViolation[]): void {
     const isAccepted = (
-      { id, property, bounds, faults }: SavedSweepViolation,
+      { id, property, bounds, faults, reportedAt }: SavedSweepViolation,
       entry: KnownViolation,
     ): boolean =>
       id === undefined
         ? entry.signature.property === property &&
-          areAlike(entry.bounds, bounds) &&
-          areAlike(entry.faults, faults)
+          [{ bounds, faults }, reportedAt].some(
+            (place) => place && areAlike(entry.bounds, place.bounds) && areAlike(entry.faults, place.faults),
+          )
         : entry.id === id;
     for (const kept of this.all) if (entries.some((entry) => isAccepted(kept, entry))) this.drop(kept);
   }

@@ -190,7 +190,8 @@ export class SweepVerdicts {
     // A search may have given the answer meanwhile.
     const instanceAt = (smaller: SweepPoint) =>
       this.cancel.aborted ? undefined : sweep.planAt(smaller, { isRandom: true })?.instance;
-    this.fail(run, { random }, withSmallBounds(run, { axes: sweep.axes, choice, instanceAt }));
+    const shown = withSmallBounds(run, { axes: sweep.axes, choice, instanceAt });
+    this.fail(run, { random, reportedAt: { bounds: shown.bounds, faults: shown.faults } }, shown);
   }
 
   #pending<T>(work: () => Promise<T>): Promise<T> {

@@ -1,3 +1,6 @@
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { expect, test } from "vitest";
 import { model, range, system } from "../../../../index.ts";
 import { instantiate } from "../../../../modelling/model/instance.ts";
@@ -11,7 +14,9 @@ import { judgeSimulation } from "../../../../verdicts/judge/judge-simulation.ts"
 import { tracesOf } from "../../../../verdicts/judge/run.ts";
 import { assignmentsOfSweepPoint, sweepPointOfAssignments } from "../../../../verdicts/sweep/axes.ts";
 import { replay } from "../../../../verdicts/trace/replay.ts";
+import type { SweepPlan } from "../../plan/plan.ts";
 import { sweepAxesOf } from "../../plan/sweep-plan.ts";
+import { SweepViolationStore } from "../../sweep/kept-violations.ts";
 import { withSmallBounds } from "../../sweep/small-find.ts";
 
 type Values = { readonly [name: string]: number };
@@ -33,7 +38,7 @@ async function findOf(target: Model, bounds: Values, faults: Values) {
       return instantiate(target, values.bounds, values.faults);
     },
   });
-  return { found, shown };
+  return { found, shown, axes };
 }
 
 const counter = model({
@@ -57,6 +62,19 @@ test("a random run of a model is reported at the bounds that its trace needs, wi
   expect(found.simulation!.unseen).not.toEqual([]);
   expect([shown.bounds, shown.faults, shown.repeat]).toEqual([{ top: 3 }, { reset: 1 }, "as found"]);
   expect([shown.properties.map(({ name }) => name), shown.simulation!.unseen]).toEqual([["fine"], []]);
+});
+
+test("a kept random run is dropped once it is accepted at the bounds at which it was reported", async () => {
+  const { found, shown, axes } = await findOf(counter, { top: 8 }, { reset: 4 });
+  const file = join(mkdtempSync(join(tmpdir(), "kept-")), "violations.json");
+  const kept = new SweepViolationStore(file, "counter", { axes, reductions: [] } as unknown as SweepPlan);
+  const reportedAt = { bounds: shown.bounds, faults: shown.faults };
+  kept.add(found, { reportedAt });
+  const entry = { target: "counter", id: "fine-0", signature: { property: "fine" }, why: "", ...reportedAt };
+  kept.dropKnown([{ ...entry, bounds: { top: 1 } }]);
+  expect(kept.all).toHaveLength(1);
+  kept.dropKnown([entry]);
+  expect(kept.all).toEqual([]);
 });
 
 test("a random run of a library is reported with the inputs that it uses, and its trace replays there", async () => {
