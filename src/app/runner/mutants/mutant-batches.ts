@@ -14,7 +14,7 @@ import type { MutantTrialResult, MutantTrialSearch } from "./trial.ts";
 import { type MutantTrialFactory, type MutantTrialPoolOptions, runMutantTrials } from "./trial-pool.ts";
 
 /** Each batch starts a thread, which costs about as much as a few quick trials. */
-const BATCH_TRIALS = 8;
+const MAX_BATCH_TRIALS = 8;
 
 /** What another machine needs to make the same list of mutants. */
 export interface MutantListDescription {
@@ -104,8 +104,10 @@ export async function runTrialsInBatches(
   { signal, stepSeconds, onProgress }: Pick<MutantTrialPoolOptions, "signal" | "stepSeconds" | "onProgress">,
 ): Promise<(MutantTrialResult | undefined)[]> {
   let done = 0;
-  const batches = Array.from({ length: Math.ceil(planned.length / BATCH_TRIALS) }, async (_, batch) => {
-    const trials = planned.slice(batch * BATCH_TRIALS, (batch + 1) * BATCH_TRIALS);
+  // A few slow mutants must still reach each thread, and the workers that have yet to join.
+  const size = Math.min(MAX_BATCH_TRIALS, Math.floor(planned.length / (2 * pool.threads)) || 1);
+  const batches = Array.from({ length: Math.ceil(planned.length / size) }, async (_, batch) => {
+    const trials = planned.slice(batch * size, (batch + 1) * size);
     const results = await pool.ask({ trials, stepSeconds }, signal);
     done += results?.length ?? 0;
     onProgress(done);
