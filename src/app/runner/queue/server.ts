@@ -215,7 +215,8 @@ async function loadClient(option: string): Promise<typeof Redis> {
   try {
     return (await import("ioredis")).Redis;
   } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== "ERR_MODULE_NOT_FOUND") throw error;
+    // In the bundle this is a call of `require`, whose code lacks the prefix `ERR_`.
+    if (!(error as NodeJS.ErrnoException).code?.endsWith("MODULE_NOT_FOUND")) throw error;
     throw new UsageError(`${option} needs a package that is not installed: npm install ioredis`);
   }
 }
