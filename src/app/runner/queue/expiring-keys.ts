@@ -1,4 +1,7 @@
-/** BullMQ's keys never expire, so those of a run that is killed would stay at the server. This gives each a lifetime from its creation. */
+/**
+ * BullMQ's keys never expire, so those of a run that is killed would stay at the server. This gives each a lifetime from its creation.
+ * It depends on how BullMQ defines its scripts, so `package.json` names an exact version.
+ */
 
 import type { Redis } from "ioredis";
 
