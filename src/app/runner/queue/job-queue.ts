@@ -146,7 +146,9 @@ export class JobQueue<Task, Result> implements TaskPool<Task, Result> {
   }
 
   #noteWorker({ name, threads }: WorkerIdentity): void {
-    if (name !== COORDINATOR && threads > 0) this.#workers.set(name, { threads, silentPolls: 0 });
+    const isPresent = name !== COORDINATOR && threads > 0;
+    if (isPresent && !this.#workers.has(name)) printRemark(escapeUnprintable(`${name} takes part`));
+    if (isPresent) this.#workers.set(name, { threads, silentPolls: 0 });
     else this.#workers.delete(name);
   }
 

@@ -21,7 +21,7 @@ describeWithRedis("a sweep that is shared out", () => {
     rmSync(join(cwd, "hold"));
     const outcome = await shared.outcome;
     expect(sweepAnswerOf(outcome)).toEqual(alone);
-    expect(outcome.stderr).toContain("no longer answers: the others take over its jobs");
+    expect(outcome.stderr).toMatch(/takes part\n.*no longer answers: the others take over its jobs/s);
     await other.says("of the sweep of model.ts");
     other.kill("SIGINT");
     expect((await other.outcome).exitCode).toBe(130);
