@@ -80,14 +80,16 @@ export function violationLines(run: Run, options: TextReportOptions): string[] {
   // The lines that name a trace file already say how to show it.
   const next = options.isKept && !traceFiles?.size ? nextCommands(options) : [];
   const kept = violations.find(({ trace }) => trace !== null);
+  const printedOnce = withoutRepeatedTraces(options);
   const lines = violations.flatMap((violation) => {
     const { name, title = name, kind, why, trace, missingSteps, notes = [] } = violation;
     const { sentence, sequel } = splitViolationReason(name, why ?? "");
     const broken = kind === "refines" ? escapeUnprintable(sentence) : undefined;
+    const steps = trace === null ? [] : printedOnce(title, traceLines(trace, options, broken));
     const loss = extractDataLossCheckCommand(violation, violation.repeat ?? run.repeat);
     return [
       ...violationReasonLines(loss.reason, options),
-      ...(trace === null ? [] : traceLines(trace, options, broken).map((line) => `  ${line}`)),
+      ...steps.map((line) => `  ${line}`),
       ...violationAftermathLines(sequel, options).map((line) => `  ${line}`),
       ...(missingSteps === undefined
         ? []
@@ -102,6 +104,18 @@ export function violationLines(run: Run, options: TextReportOptions): string[] {
   });
   // A counterexample to induction is kept too, and violates no property.
   return kept === undefined ? [...lines, ...next] : lines;
+}
+
+/** One run often breaks several properties. Unless `isVerbose`, a trace that was printed before becomes a line that names its place. */
+function withoutRepeatedTraces({ paint, isVerbose }: TextReportOptions) {
+  const titles = new Map<string, string>();
+  return (title: string, lines: readonly string[]): readonly string[] => {
+    const text = lines.join("\n");
+    const earlier = titles.get(text);
+    if (earlier === undefined) titles.set(text, title);
+    if (earlier === undefined || isVerbose || lines.length <= 1) return lines;
+    return [paint.faint(`the same steps as for ${escapeUnprintable(earlier)}`)];
+  };
 }
 
 /** The commands that take the last violation: in one line, or one below the other in a narrow terminal. */

@@ -173,6 +173,21 @@ describe("the report of a violation", () => {
     ]);
   });
 
+  test("prints a trace that two properties share only once, unless it is verbose", () => {
+    const shorter = { ...refinement, steps: refinement.steps.slice(0, -1) };
+    const properties = [
+      { ...property, trace: refinement },
+      { ...property, name: "twin", trace: refinement },
+      { ...property, name: "earlier", trace: shorter },
+    ];
+    const referencesIf = (isVerbose: boolean) =>
+      violationLines({ ...run, properties }, { ...plain, isVerbose }).filter((line) =>
+        line.includes("same steps"),
+      );
+    expect(referencesIf(false)).toEqual(["  the same steps as for ado"]);
+    expect(referencesIf(true)).toEqual([]);
+  });
+
   test("names the next commands only if the violation is kept", () => {
     const traced = { ...run, properties: [{ ...property, trace: refinement }] };
     expect(violationLines(traced, plain).join()).not.toContain("muchado");
