@@ -11,8 +11,8 @@ const AXES: SweepAxis[] = [
 type Entries = readonly (readonly [choice: SweepPoint, states: number])[];
 
 /** A check takes a second for each thousand states. */
-function tableOf(rows: Entries, scouted: Entries, isLibrary = false): SweepTable {
-  const table = new SweepTable({ axes: AXES, isLibrary }, { fixed: 0, timesScout: 1 });
+function tableOf(rows: Entries, scouted: Entries, space = { axes: AXES, isLibrary: false }): SweepTable {
+  const table = new SweepTable(space, { fixed: 0, timesScout: 1 });
   for (const [choice, states] of rows)
     table.add(choice, { bounds: {}, faults: {}, states, seconds: 0, repeat: "", assumptions: [] });
   for (const [choice, states] of scouted) table.addScouted(choice, { states, work: states / 1000 });
@@ -62,6 +62,18 @@ test("a sweep delays a full check until enough other work is done or its time is
   expect(isDue(90, { limit: 100, pace: 4 })).toBe(false);
 });
 
+const LIBRARY_AXES: SweepAxis[] = [
+  ...AXES,
+  { name: "request", kind: "budget", isFault: false, min: 0, max: 9, usual: 1 },
+  { name: "crash", kind: "budget", isFault: true, min: 0, max: 9, usual: 1 },
+];
+
+/** The choice that a library's sweep checks next, near the end of its time. */
+function dueInLibrary(row: SweepPoint, scouted: Entries, axes = LIBRARY_AXES): SweepPoint | undefined {
+  const table = tableOf([[row, 100]], scouted, { axes, isLibrary: true });
+  return table.due({ work: 270, seconds: 270, secondsLeft: 30, threads: 1 })?.choice;
+}
+
 test("a library's sweep checks a feature without a row at the default size before a far larger choice", () => {
   const scouted: Entries = [
     [[3, 3, 0], 20_000],
@@ -69,9 +81,31 @@ test("a library's sweep checks a feature without a row at the default size befor
     [[3, 2, 1], 9000],
     [[3, 1, 1], 500],
   ];
-  const dueAfter = (row: SweepPoint) =>
-    tableOf([[row, 100]], scouted, true).due({ work: 270, seconds: 270, secondsLeft: 30, threads: 1 })
-      ?.choice;
-  expect(dueAfter([3, 1, 0])).toEqual([3, 1, 1]);
-  expect(dueAfter([3, 1, 1])).toEqual([3, 3, 0]);
+  expect(dueInLibrary([3, 1, 0], scouted, AXES)).toEqual([3, 1, 1]);
+  expect(dueInLibrary([3, 1, 1], scouted, AXES)).toEqual([3, 3, 0]);
+});
+
+test("a library's sweep checks a default fault without a row before an optional feature", () => {
+  const withCrash = [3, 1, 0, 1, 1];
+  const withTransfer = [3, 1, 1, 1, 0];
+  const scouted: Entries = [
+    [withTransfer, 500],
+    [withCrash, 2000],
+  ];
+  expect(dueInLibrary([3, 1, 0, 1, 0], scouted)).toEqual(withCrash);
+  expect(dueInLibrary(withCrash, scouted)).toEqual(withTransfer);
+});
+
+test("a library's sweep checks a feature with all default inputs before a cheaper choice that lacks one", () => {
+  const row = [3, 1, 0, 1, 1];
+  const withRequest = [3, 1, 1, 1, 0];
+  const withoutRequest = [3, 1, 1, 0, 0];
+  const dueIfRequestHas = (states: number) =>
+    dueInLibrary(row, [
+      [withoutRequest, 500],
+      [withRequest, states],
+    ]);
+  expect(dueIfRequestHas(9000)).toEqual(withRequest);
+  // This check would not end in time.
+  expect(dueIfRequestHas(90_000)).toEqual(withoutRequest);
 });
