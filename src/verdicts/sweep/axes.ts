@@ -77,9 +77,12 @@ export const axisHasSwarmFeature = (axis: SweepAxis): boolean =>
 export const isOptionalRestrictionAxis = ({ kind, isTotal, max }: SweepAxis): boolean =>
   kind === "restriction" && !isTotal && max > 0;
 
-/** Whether it is a budget of ordinary steps that a check uses by default. */
-export const isDefaultStepBudgetAxis = ({ kind, isFault, min, usual }: SweepAxis): boolean =>
-  kind === "budget" && !isFault && usual > min;
+/** Whether it is a budget, of faults or of ordinary steps, that a check uses by default. */
+export const isDefaultBudgetAxis = ({ kind, min, usual }: SweepAxis): boolean =>
+  kind === "budget" && usual > min;
+
+export const isDefaultStepBudgetAxis = (axis: SweepAxis): boolean =>
+  isDefaultBudgetAxis(axis) && !axis.isFault;
 
 export const isRestrictedSweepPoint = (axes: readonly SweepAxis[], choice: SweepPoint): boolean =>
   axes.some(({ kind, usual }, i) => kind === "restriction" && choice[i] !== usual);

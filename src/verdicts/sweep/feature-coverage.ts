@@ -6,6 +6,7 @@
 import {
   axisHasSwarmFeature,
   clampToAxis,
+  isDefaultBudgetAxis,
   isDefaultStepBudgetAxis,
   isRestrictedSweepPoint,
   type SweepAxis,
@@ -20,7 +21,8 @@ const PRIORITY = { covering: 8, further: 1 };
 const COSTLY_WORK = 1;
 
 interface OwedChoice {
-  readonly choice: SweepPoint;
+  /** Its values, joined. */
+  readonly key: string;
   readonly priority: number;
   /** It is owed only until this feature is covered. */
   readonly until?: SweepAxis;
@@ -37,16 +39,16 @@ export class FeatureCoverage {
     const { axes, isLibrary } = space;
     this.#space = space;
     const plain = axes.map((axis) =>
-      isUsualBudget(axis) ? clampToAxis(axis, axis.isFault ? 0 : 1) : axis.usual,
+      isDefaultBudgetAxis(axis) ? clampToAxis(axis, axis.isFault ? 0 : 1) : axis.usual,
     );
     for (const [at, feature] of axes.entries()) {
       if (!isLibrary || !axisHasSwarmFeature(feature)) continue;
       const least = plain.with(at, feature.usual + 1);
       this.#leastChoices.set(feature, least);
-      this.#owed.push({ choice: least, priority: PRIORITY.covering, until: feature });
+      this.#owed.push({ key: least.join(), priority: PRIORITY.covering, until: feature });
       // A snapshot is of most use with a second request, for instance.
-      for (const choice of [least, ...neighboursOf(axes, least, isUsualBudget, +1)])
-        this.#owed.push({ choice, priority: PRIORITY.further });
+      for (const choice of [least, ...neighboursOf(axes, least, isDefaultBudgetAxis, +1)])
+        this.#owed.push({ key: choice.join(), priority: PRIORITY.further });
     }
   }
 
@@ -69,7 +71,7 @@ export class FeatureCoverage {
   settle({ choice, work }: SweepSearchTask, { ending, isReduced }: SweepTaskReport): SweepPoint[] {
     const { axes } = this.#space;
     if (ending === "complete" && !isReduced) {
-      for (const feature of featuresCoveredBy(axes, choice)) this.#covered.add(feature);
+      for (const axis of axesCoveredBy(axes, choice)) this.#covered.add(axis);
       this.#owed = this.#owed.filter(({ until }) => until === undefined || !this.#covered.has(until));
     }
     const [feature] = [...this.#leastChoices].find(([, least]) => least.join() === choice.join()) ?? [];
@@ -78,7 +80,8 @@ export class FeatureCoverage {
     if (ending !== "cut" || work < COSTLY_WORK) return [];
     // A change of members appends an entry itself, and so costs as much as a second request.
     const smaller = neighboursOf(axes, choice, isDefaultStepBudgetAxis, -1);
-    for (const one of smaller) this.#owed.push({ choice: one, priority: PRIORITY.covering, until: feature });
+    for (const one of smaller)
+      this.#owed.push({ key: one.join(), priority: PRIORITY.covering, until: feature });
     return smaller;
   }
 
@@ -90,12 +93,10 @@ export class FeatureCoverage {
       const isLikely = roles.includes(partner) || partner.kind === "budget";
       const priority = isLikely ? PRIORITY.covering : PRIORITY.further;
       const choice = least.with(axes.indexOf(partner), partner.usual + 1);
-      this.#owed.push({ choice, priority, until: feature });
+      this.#owed.push({ key: choice.join(), priority, until: feature });
     }
   }
 }
-
-const isUsualBudget = ({ kind, usual, min }: SweepAxis): boolean => kind === "budget" && usual > min;
 
 /** The choices that differ from one by a step on one of some axes. */
 function neighboursOf(
@@ -115,16 +116,18 @@ export const countAbsentInputs = (axes: readonly SweepAxis[], choice: SweepPoint
   axes.filter((axis, i) => isDefaultStepBudgetAxis(axis) && choice[i] === 0).length;
 
 /** Whether a choice has the default size or more, no restriction, and the usual inputs. If there are several, one may be absent. */
-export function isCoveringChoice(axes: readonly SweepAxis[], choice: SweepPoint): boolean {
+function isCoveringChoice(axes: readonly SweepAxis[], choice: SweepPoint): boolean {
   const isSmall = axes.some(({ kind, usual }, i) => kind === "size" && choice[i]! < usual);
   const mayBeAbsent = axes.filter(isDefaultStepBudgetAxis).length > 1 ? 1 : 0;
   return !isSmall && !isRestrictedSweepPoint(axes, choice) && countAbsentInputs(axes, choice) <= mayBeAbsent;
 }
 
-/** The features that a search of a choice covers, if it is complete and not vacuous. */
-export function featuresCoveredBy(axes: readonly SweepAxis[], choice: SweepPoint): SweepAxis[] {
+/** The features and the default faults that a search of a choice covers, if it is complete and not vacuous. */
+export function axesCoveredBy(axes: readonly SweepAxis[], choice: SweepPoint): SweepAxis[] {
   if (!isCoveringChoice(axes, choice)) return [];
-  return axes.filter((axis, i) => axisHasSwarmFeature(axis) && choice[i]! > axis.usual);
+  return axes.filter((axis, i) =>
+    axisHasSwarmFeature(axis) ? choice[i]! > axis.usual : axis.isFault && axis.usual > 0 && choice[i]! > 0,
+  );
 }
 
 /** Whether a choice has more nodes than the default, or two more of a fault. */

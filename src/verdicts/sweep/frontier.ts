@@ -178,8 +178,8 @@ export class SweepFrontier {
   #bestOwed(): Candidate | undefined {
     let best: Candidate | undefined;
     let leastRank = MAX_OWED_RANK;
-    for (const { choice, priority } of this.#features.owed) {
-      const one = this.#known.get(choice.join());
+    for (const { key, priority } of this.#features.owed) {
+      const one = this.#known.get(key);
       if (one === undefined || !this.#waiting.has(one) || one.work / priority >= leastRank) continue;
       best = one;
       leastRank = one.work / priority;

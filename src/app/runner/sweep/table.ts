@@ -6,11 +6,7 @@ import {
   type SweepPoint,
   type SweepSpace,
 } from "../../../verdicts/sweep/axes.ts";
-import {
-  countAbsentInputs,
-  featuresCoveredBy,
-  isCoveringChoice,
-} from "../../../verdicts/sweep/feature-coverage.ts";
+import { axesCoveredBy, countAbsentInputs } from "../../../verdicts/sweep/feature-coverage.ts";
 import type { PassedSweepPoint } from "../../../verdicts/sweep/summary.ts";
 import type { SweepTaskReport } from "../../../verdicts/sweep/turn.ts";
 
@@ -137,10 +133,7 @@ export class SweepTable {
   }
 
   #featuresOf(choice: SweepPoint): SweepAxis[] {
-    const axes = this.#axes;
-    if (!this.#isLibrary || !isCoveringChoice(axes, choice)) return [];
-    const usualFaults = axes.filter(({ isFault, usual }, i) => isFault && usual > 0 && choice[i]! > 0);
-    return [...featuresCoveredBy(axes, choice), ...usualFaults];
+    return this.#isLibrary ? axesCoveredBy(this.#axes, choice) : [];
   }
 
   /** The scouted choice that would add most to the table, among those whose check takes at most so much work. */
