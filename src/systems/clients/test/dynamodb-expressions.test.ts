@@ -148,6 +148,13 @@ describe("an update", () => {
     expect([reply.error, item]).toEqual(["ValidationException", ITEM]);
   });
 
+  test("with an undefined placeholder is refused as invalid, even if its condition fails", () => {
+    const failing = { ConditionExpression: "attribute_not_exists(id)" };
+    const errorOf = (update: string) => send("UpdateItem", "UpdateExpression", update, failing).reply.error;
+    expect(errorOf("REMOVE n")).toBe("ConditionalCheckFailedException");
+    expect(errorOf("REMOVE #undefined")).toBe("ValidationException");
+  });
+
   test.for<[string, PlainItem]>([
     ["UPDATED_OLD", { n: 2, m: { a: 1 }, s: "abc" }],
     ["UPDATED_NEW", { n: 2, m: { a: 10 }, k: 1 }],
