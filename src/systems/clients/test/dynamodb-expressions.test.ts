@@ -148,7 +148,7 @@ describe("an update", () => {
     expect([reply.error, item]).toEqual(["ValidationException", ITEM]);
   });
 
-  test("with an undefined placeholder is refused as invalid, even if its condition fails", () => {
+  test("with an undefined #name is refused as invalid, even if its condition fails", () => {
     const failing = { ConditionExpression: "attribute_not_exists(id)" };
     const errorOf = (update: string) => send("UpdateItem", "UpdateExpression", update, failing).reply.error;
     expect(errorOf("REMOVE n")).toBe("ConditionalCheckFailedException");
