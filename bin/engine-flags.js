@@ -11,8 +11,6 @@ if (process.argv[2] !== "linearize") {
   setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${process.argv[2] === "prove" ? 200 : 2000}`);
   // A new thread would otherwise collect its whole heap as soon as it has loaded the engine, and find almost no garbage.
   setFlagsFromString("--initial-old-space-size=64");
-  // An engine complains of flags that it does not know, and cannot be asked for them without starting it a second time.
-  if (Number.parseInt(process.versions.v8, 10) === 11) setFlagsFromString("--interrupt-budget=500000");
 }
 if (process.argv[2] === "prove") {
   // The solver's thread sets this. If that changed it, the engine's compiled code would no longer fit.

@@ -5,9 +5,9 @@ const { join } = require("node:path");
 const { pathToFileURL } = require("node:url");
 const { isMainThread } = require("node:worker_threads");
 
-// Node 21 and others of its age lack this.
-if (isMainThread && process.availableMemory === undefined) {
-  process.stderr.write(`muchado: it needs Node 20.19, or 22.12 or later; this is ${process.version}\n`);
+if (isMainThread && Number.parseInt(process.versions.node, 10) < 26) {
+  process.stderr.write(`muchado: it needs Node 26 or later; this is v${process.versions.node}\n`);
+  process.exit(70);
 }
 
 const built = (file) => join(__dirname, "..", file);

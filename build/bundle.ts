@@ -138,7 +138,7 @@ async function joinModules(modules: readonly string[]): Promise<string> {
     external: await packagesBeside(),
     alias: { "string-width": join(dist, "build/text-width.js") },
     format: "cjs",
-    target: "node20",
+    target: "node26",
     define: { "import.meta.url": "engineUrl" },
     // Packages have a form that can be required, which loads sooner.
     supported: { "dynamic-import": false },

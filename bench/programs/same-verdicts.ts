@@ -4,7 +4,7 @@
  */
 
 import { pathToFileURL } from "node:url";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkedProgram, formedProgram, program } from "../../src/systems/language/test/fixtures/programs.ts";
 import { root } from "../contenders.ts";
 import { buildOf } from "../two-builds.ts";
@@ -61,7 +61,7 @@ for (const [name, programs] of Object.entries({ "on the ADO": onAdo, "over Multi
     fc.pre(before !== undefined);
     if (now !== before) differences.push(`${now}, but ${before} before:${source}`);
   };
-  fc.assert(fc.property(programs, compare), { numRuns: PROGRAMS, seed: 22, endOnFailure: true });
+  await fc.assert(fc.property(programs, compare), { numRuns: PROGRAMS, seed: 22, endOnFailure: true });
   for (const difference of differences) say(difference);
   say(`${name}: ${differences.length} of ${PROGRAMS} programs differ ${JSON.stringify(counts)}`);
   if (differences.length > 0) process.exitCode = 1;

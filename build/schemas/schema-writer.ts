@@ -7,7 +7,7 @@ import {
   type Type,
   TypeFlags,
   type Symbol as TypeSymbol,
-} from "typescript/unstable/sync";
+} from "typescript/sync";
 
 export interface Schema {
   [keyword: string]: unknown;

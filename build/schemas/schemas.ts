@@ -1,7 +1,7 @@
 /** Derives the published JSON Schemas from the types in `documents.ts`. */
 
 import { join } from "node:path";
-import { API, type Checker, type Symbol as TypeSymbol } from "typescript/unstable/sync";
+import { API, type Checker, type Symbol as TypeSymbol } from "typescript/sync";
 import { packageFolder } from "../../src/modelling/model/stack.ts";
 import type { Documents } from "./documents.ts";
 import { type Schema, type SchemaRules, SchemaWriter } from "./schema-writer.ts";
@@ -44,7 +44,9 @@ const CONFIGURED: Omit<SchemaRules, "known"> = {
 export function derivedSchemas(): Map<string, Schema> {
   const api = new API({ cwd: packageFolder });
   try {
-    const [project] = api.updateSnapshot({ openProject: join(packageFolder, "tsconfig.json") }).getProjects();
+    const [project] = api
+      .createSnapshot({ openProjects: [join(packageFolder, "tsconfig.json")] })
+      .getProjects();
     const { checker, program } = project!;
     const module = program.getSourceFile(join(packageFolder, "build/schemas/documents.ts"))!;
     const documents = checker.getMemberInModuleExports(checker.getSymbolAtLocation(module)!, "Documents")!;

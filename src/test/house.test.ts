@@ -114,7 +114,7 @@ describe("the house", () => {
     ["src/app/cli/main.js", []],
     ["src/app/cli/commands/check.js", []],
     ["src/search/explore/threads/worker.js", []],
-    ["src/search/simulate/worker.js", ["fast-check"]],
+    ["src/search/simulate/worker.js", ["fast-check", "pure-rand/generator/xorshift128plus"]],
     ["src/systems/language/load.js", []],
     ["src/systems/compiled/compiled-system.js", []],
     ["src/systems/language/theorem/load-theorem.js", []],

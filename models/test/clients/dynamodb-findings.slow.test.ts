@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { lacksPipForSdk } from "../../../src/systems/clients/test/fixtures/plain-python-client.ts";
+import { lacksPip } from "../../../src/systems/nodes/hosts/python/test/fixtures/python.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 import { clients } from "../../clients.ts";
 import { check, outcome } from "../fixtures/check.ts";
@@ -33,7 +33,7 @@ describe.skipIf(!isLong)("on DynamoDB", () => {
   });
 });
 
-describe.skipIf(!isLong || lacksPipForSdk)("Powertools for Python", () => {
+describe.skipIf(!isLong || lacksPip)("Powertools for Python", () => {
   test("charges an order twice", () => {
     expect(outcomeOf("powertools-python/charges-twice")).toBe(
       "charged-once, 11 steps: the order is charged twice",

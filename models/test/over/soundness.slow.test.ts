@@ -1,6 +1,6 @@
 /** What `muchado check` says to follow from two runs, tried on random programs of which it says so. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { explore, instantiate, type Model } from "../../../src/index.ts";
 import { AUDIT_WORK_BUDGET } from "../../../src/modelling/model/audit/audit.ts";
@@ -92,9 +92,9 @@ function outcome(model: Model): "holds" | "violated" | undefined {
   return ending === "complete" ? "holds" : undefined;
 }
 
-test("what is violated over a protocol is violated on the ADO, in programs that depend on no answer but those of pushes", () => {
+test("what is violated over a protocol is violated on the ADO, in programs that depend on no answer but those of pushes", async () => {
   const seen = { holds: 0, violated: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(parts.map(text), (program) => {
       const read = theoremsOf("random.ado", program, overOf);
       if ("errors" in read) throw new Error(read.errors.map(({ message }) => message).join("; "));

@@ -6,17 +6,18 @@
  * after every step. The system is only ever asked to take a step that is enabled in the model.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type Instance, instantiateUninstrumented } from "../../modelling/model/instance.ts";
 import type { Model } from "../../modelling/model/model.ts";
 import { initialStates } from "../../modelling/model/plain.ts";
 import { ModelBasedTestCommand, ModelBasedTestRun } from "./driven-run.ts";
 import type { DrivenSystem } from "./driven-system.ts";
+import { type RunnerOptions, runnerParameters } from "./runner-options.ts";
 
 export type { DrivenSystem };
 
 /** The options of `fc.assert`, and what is drawn. */
-export interface DriveOptions extends fc.Parameters<unknown> {
+export interface DriveOptions extends RunnerOptions {
   /** Bounds of the model; those that are not given are at their defaults. */
   readonly bounds?: { readonly [name: string]: number };
   /** How often each fault may occur in a run. */
@@ -52,7 +53,7 @@ export async function drive<S, M extends Model>(
   });
   const seen = { isAsked: false, isCompared: false, audited: new Set<string>() };
   const starts = fc.constantFrom(...firstStates.map((state, i) => new Start(state, i)));
-  const property = fc.asyncProperty(starts, runs, async ({ state }, commands) => {
+  const property = fc.property(starts, runs, async ({ state }, commands) => {
     const real = await system.start();
     try {
       const run = new ModelBasedTestRun(instance, system, state, seen);
@@ -62,9 +63,7 @@ export async function drive<S, M extends Model>(
       await system.end?.(real);
     }
   });
-  await fc.assert(property, { includeErrorInReport: true, ...parameters } as fc.Parameters<
-    [Start, Iterable<fc.AsyncCommand<ModelBasedTestRun<S>, S>>]
-  >);
+  await fc.assert<unknown>(property, runnerParameters(parameters));
   if (seen.isAsked && !seen.isCompared) {
     const fields = instance.root.names.filter((name) => name !== "spent").join(", ");
     throw new TypeError(

@@ -1,6 +1,6 @@
 /** One run of a model and a system side by side. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { auditTraceSteps } from "../../modelling/model/audit/audit.ts";
 import type { Instance, Transition } from "../../modelling/model/instance.ts";
 import { type PlainStep, stepsOfTransition } from "../../modelling/model/plain.ts";

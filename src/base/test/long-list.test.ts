@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { testForAll } from "../../test/fixtures/for-all.ts";
 import { type ChunkedList, spliceList } from "../long-list.ts";

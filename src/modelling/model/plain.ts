@@ -299,7 +299,7 @@ export function* parameterChoices(
     if (values.at(-1)!.length === 0) return;
   }
   const at = parameters.map(() => 0);
-  for (let moved = 0; moved >= 0; ) {
+  for (let moved = 0; moved >= 0;) {
     const choice: { [parameter: string]: unknown } = {};
     for (let i = 0; i < at.length; i++) choice[parameters[i]![0]] = values[i]!.at(at[i]!);
     yield choice;

@@ -200,10 +200,7 @@ export interface EventuallyAlwaysProperty<D> {
 
 /** A liveness property. Runs are infinite: a terminal state repeats forever. */
 export type LivenessProperty<D> =
-  | Eventually<D>
-  | LeadsTo<D>
-  | InfinitelyOften<D>
-  | EventuallyAlwaysProperty<D>;
+  Eventually<D> | LeadsTo<D> | InfinitelyOften<D> | EventuallyAlwaysProperty<D>;
 
 /** Any property of a model with drafts `D`. The vocabulary of `system` builds them. */
 export type Property<D> =

@@ -55,9 +55,7 @@ type Unmarked<T> = T extends VolatileFieldMarker<infer U> ? U : T;
 export type RecordValue<F> = { readonly [K in keyof F]: ValueOf<Unmarked<F[K]>> };
 /** Fields that can be assigned: values, and records and arrays of places, which are copied part by part. */
 type Assignable =
-  | Scalar<unknown>
-  | MutableRecordType<object, unknown>
-  | MutableNestedArrayType<unknown, unknown>;
+  Scalar<unknown> | MutableRecordType<object, unknown> | MutableNestedArrayType<unknown, unknown>;
 export type RecordDraft<F> = {
   -readonly [K in keyof F as Unmarked<F[K]> extends Assignable ? K : never]: DraftOf<Unmarked<F[K]>>;
 } & {

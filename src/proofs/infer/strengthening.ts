@@ -202,7 +202,7 @@ export class InvariantStrengthener {
       .filter((clause) => !needed.includes(clause))
       .sort((a, b) => burdenOf(a) - burdenOf(b));
     const proof = this.#proofs.begin({ ...duty, isImplied: this.#isImplied(duty) }, this.#earlierCore(duty));
-    for (const usable = [...needed, ...others]; ; ) {
+    for (const usable = [...needed, ...others]; ;) {
       const outcome = proof.tryWith(usable);
       if ("core" in outcome) return graph.close(proof.shrinkSupport(needed, outcome));
       const clause =
@@ -230,7 +230,7 @@ export class InvariantStrengthener {
   #imply(duty: FiniteObligation): undefined {
     const { graph } = this;
     const proof = this.#proofs.begin(duty, this.#earlierCore(duty));
-    for (const usable = graph.clauses.filter((clause) => !hasInnerQuantifier(clause)); ; ) {
+    for (const usable = graph.clauses.filter((clause) => !hasInnerQuantifier(clause)); ;) {
       const outcome = proof.tryWith(usable);
       if ("core" in outcome) return graph.close(proof.shrinkSupport([], outcome));
       const clause =

@@ -9,11 +9,7 @@ import type { DocumentedStep } from "../../verdicts/trace/trace.ts";
 import type { TraceDocument } from "../../verdicts/trace/trace-document.ts";
 
 export type ItfExpression =
-  | boolean
-  | string
-  | number
-  | readonly ItfExpression[]
-  | { readonly [field: string]: ItfExpression };
+  boolean | string | number | readonly ItfExpression[] | { readonly [field: string]: ItfExpression };
 
 /**
  * The trace as Quint writes one for model-based tests: each state has the variables `mbt::actionTaken` and

@@ -48,15 +48,7 @@ import { sweepReportLines, sweepStatisticsText, sweepSummaryUnlessViolated } fro
  */
 type RunStatus = SearchStatus | ProofVerdict;
 type SearchStatus =
-  | "holds"
-  | "refuted"
-  | "known"
-  | "vacuous"
-  | "false"
-  | "violated"
-  | "swept"
-  | "inconclusive"
-  | "failed";
+  "holds" | "refuted" | "known" | "vacuous" | "false" | "violated" | "swept" | "inconclusive" | "failed";
 
 export const STATUS_COLOURS: { readonly [S in RunStatus]: "good" | "bad" | "doubtful" } = {
   holds: "good",

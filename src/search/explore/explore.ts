@@ -51,14 +51,7 @@ export type { ExploreHereOptions, ExploreOptions, ParallelOptions, Progress };
 
 /** Why a search ended: it saw everything, or the reason it did not. */
 export type SearchEndReason =
-  | "complete"
-  | "violation"
-  | "states"
-  | "depth"
-  | "time"
-  | "memory"
-  | "interrupted"
-  | "fault";
+  "complete" | "violation" | "states" | "depth" | "time" | "memory" | "interrupted" | "fault";
 
 /** Endings that leave nothing to resume. */
 const FINISHED: readonly SearchEndReason[] = ["complete", "violation", "fault"];
@@ -131,7 +124,7 @@ export function* exploreInterruptibly(
 ): Interruptible<Exploration> {
   const { until = Infinity, isSpent, auditWork, isTrusting } = options;
   let earlierStates = 0;
-  for (let attempt = options, patience = SPECULATIVE_RUN_MILLISECONDS; ; ) {
+  for (let attempt = options, patience = SPECULATIVE_RUN_MILLISECONDS; ;) {
     const setting = prepareSearch(instance, attempt, 1);
     const search = new SearchWorker(instance, {
       ...setting,
@@ -167,7 +160,7 @@ export function* exploreInterruptibly(
  * @throws RangeError like {@link explore}, and if `order` is combined with snapshots; Error if a thread dies
  */
 export async function exploreParallel(instance: Instance, options: ParallelOptions): Promise<Exploration> {
-  for (let attempt = options, earlierStates = 0; ; ) {
+  for (let attempt = options, earlierStates = 0; ;) {
     const explored = await runSearchAttempt(instance, attempt);
     if ("ending" in explored) return withEarlierAttemptStateCount(explored, earlierStates);
     earlierStates = Math.max(earlierStates, explored.states);

@@ -1,9 +1,10 @@
 /** Generates complete random runs for tests that drive a real system. */
 
-import fc from "fast-check";
+import type { Random } from "fast-check";
 import type { Instance } from "../../modelling/model/instance.ts";
 import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../modelling/model/plain.ts";
 import type { PlainDataPath } from "../explore/paths/find-paths.ts";
+import { randomsOfRuns } from "./randoms.ts";
 
 export const RUN_FILTER_MODES = ["all", "covering"] as const;
 
@@ -23,7 +24,7 @@ export function* generateRandomRuns(
 ): Generator<PlainDataPath | undefined> {
   const firstStates = initialStates(instance);
   const covered = new Set<string>();
-  for (const random of fc.sample(new Randoms(), { seed, numRuns: runs })) {
+  for (const random of randomsOfRuns(seed).take(runs)) {
     const first = firstStates[random.nextInt(0, firstStates.length - 1)]!;
     const run = { first, steps: drawnSteps(instance, first, steps, random) };
     const actions = run.steps.map(({ label }) => label.action);
@@ -34,7 +35,7 @@ export function* generateRandomRuns(
 }
 
 /** Chooses uniformly among the actions that change the state, then among that action's steps. */
-function drawnSteps(instance: Instance, first: object, most: number, random: fc.Random): PlainStep[] {
+function drawnSteps(instance: Instance, first: object, most: number, random: Random): PlainStep[] {
   const taken: PlainStep[] = [];
   for (let state = first; taken.length < most; state = taken.at(-1)!.after) {
     const enabled = new Map<string, PlainStep[]>();
@@ -47,19 +48,4 @@ function drawnSteps(instance: Instance, first: object, most: number, random: fc.
     taken.push(those[random.nextInt(0, those.length - 1)]!);
   }
   return taken;
-}
-
-/** Generators of random numbers, one for each run. */
-class Randoms extends fc.Arbitrary<fc.Random> {
-  override generate(random: fc.Random): fc.Value<fc.Random> {
-    return new fc.Value<fc.Random>(random.clone(), undefined);
-  }
-
-  override canShrinkWithoutContext(_value: unknown): _value is fc.Random {
-    return false;
-  }
-
-  override shrink(): fc.Stream<fc.Value<fc.Random>> {
-    return fc.Stream.nil();
-  }
 }

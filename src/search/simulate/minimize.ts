@@ -1,13 +1,13 @@
 /** Shrinks the path to a finding: fewest steps first, then fewest faults, then fewest switches between agents. */
 
-import fc from "fast-check";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
+import { randomsOfRuns } from "./randoms.ts";
 import {
+  DrawnWalk,
   type ReplayableWalk,
   runWalk,
   type ScriptedWalk,
   ScriptedWalkRunner,
-  WalkArbitrary,
   type WalkFinding,
   type WalkGoal,
 } from "./walk.ts";
@@ -50,14 +50,13 @@ function shorter(
   { seed, attempts, isStopped }: WalkMinimizationOptions & { readonly seed: number },
 ): WalkFinding | undefined {
   if (length < 1) return undefined;
-  // The last step is checked but not taken.
-  const walks = new WalkArbitrary({ strategy: "mixed", steps: length - 1, isStopped });
-  const property = fc.property(walks, (walk) => isStopped() || survives(walker, walk));
-  const { counterexample } = fc.check<[ReplayableWalk]>(property, {
-    seed,
-    numRuns: Math.ceil(attempts / ATTEMPTS_OF_RUN),
-  });
-  return counterexample?.[0].finding;
+  for (const random of randomsOfRuns(seed).take(Math.ceil(attempts / ATTEMPTS_OF_RUN))) {
+    if (isStopped()) break;
+    // The last step is checked but not taken.
+    const walk = new DrawnWalk(random, { strategy: "mixed", steps: length - 1, isStopped });
+    if (!survives(walker, walk)) return walk.finding;
+  }
+  return undefined;
 }
 
 function improve(

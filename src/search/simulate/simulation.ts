@@ -1,6 +1,5 @@
 /** Runs the random walks of one thread, until a property is violated or the budget is spent. */
 
-import fc from "fast-check";
 import { Abandoned } from "../../modelling/model/abandoned.ts";
 import { runWithPatchedBuiltIns, runWithPurityGuards } from "../../modelling/model/audit/audit.ts";
 import type { FailureBlame } from "../../modelling/model/blame.ts";
@@ -16,6 +15,7 @@ import { AllSuccessorsWalker } from "./eager-walker.ts";
 import { ChosenStepOnlyWalker } from "./lazy-walker.ts";
 import { minimizeWalkFinding, type WalkMinimizationOptions } from "./minimize.ts";
 import { PropertyMonitor } from "./property-monitor.ts";
+import { randomsOfRuns } from "./randoms.ts";
 import {
   RUNS_PER_BATCH,
   SimulationControlIndex,
@@ -23,7 +23,7 @@ import {
   type SimulationSharedBuffers,
 } from "./shared.ts";
 import type { StrategyName } from "./strategy.ts";
-import { type ReplayableWalk, runWalk, WalkArbitrary, type WalkFinding } from "./walk.ts";
+import { DrawnWalk, runWalk, type WalkFinding } from "./walk.ts";
 import type { StateSpaceWalker } from "./walker.ts";
 
 /** Which random runs to do. */
@@ -159,14 +159,16 @@ export class Simulation {
     const isStopped = (): boolean => this.#isStopped();
     const fresh = new Map<string, WalkFinding & { readonly run: number }>();
     let run = start + skipped;
-    const walks = new WalkArbitrary({ strategy, steps: longest, isStopped });
     const onWitness = (witness: WalkFinding): void => {
       const { property: name } = witness;
       const isKnown = this.#witnesses.has(name) || fresh.has(name);
       if (!isKnown && this.#wanted.has(name)) fresh.set(name, { ...witness, run });
     };
-    const property = fc.property(walks, (walk) => {
-      if (isStopped() || run > this.#leastRun) return true;
+    const randoms = randomsOfRuns(seedOf(seed, batch)).take(Math.min(RUNS_PER_BATCH, to - start));
+    let finding: WalkFinding | undefined;
+    for (const random of randoms.drop(skipped)) {
+      if (isStopped() || run > this.#leastRun) break;
+      const walk = new DrawnWalk(random, { strategy, steps: longest, isStopped });
       if (isSpent?.(counts[SimulationCounterIndex.runs]! + counts[SimulationCounterIndex.taken]!))
         this.#tell(run);
       counts[SimulationCounterIndex.run] = run;
@@ -174,23 +176,16 @@ export class Simulation {
         run,
         () => runWalk(this.#walker, walk, onWitness) && this.#walker.satisfies(this.#lastMonitor),
       );
-      if (isFine) {
-        this.#count(this.#walker.length);
-        run++;
-      } else {
+      if (!isFine) {
+        finding = walk.finding;
         // The violating step counts as the last of its run, even if the walk did not choose it.
-        this.#count(walk.finding!.path.actions.length);
+        this.#count(finding!.path.actions.length);
         this.#tell(run);
+        break;
       }
-      return isFine;
-    });
-    const details = fc.check<[ReplayableWalk]>(property, {
-      seed: seedOf(seed, batch),
-      numRuns: Math.min(RUNS_PER_BATCH, to - start) - skipped,
-      ...(skipped > 0 && { path: String(skipped) }),
-      verbose: fc.VerbosityLevel.None,
-    });
-    const finding = details.counterexample?.[0].finding;
+      this.#count(this.#walker.length);
+      run++;
+    }
     if (finding !== undefined) {
       this.#violation = this.#shrunk(finding, run, { goal: "violation", attempts: this.#attempts.violation });
     }

@@ -58,7 +58,7 @@ const consequences: Strategy = (random, { agents }) => {
     for (const kind of kinds) choices.set(kind, (choices.get(kind) ?? 0) + 1);
     // A lazy walker asks again at the same position if the chosen step is not enabled.
     if (position !== lastPosition) [known, before, lastPosition] = [before, choices, position];
-    const goesOn = random.nextDouble() < patience;
+    const goesOn = nextFraction(random) < patience;
     const isNew = (i: number): boolean => choices.get(kinds[i]!)! > (known.get(kinds[i]!) ?? 0);
     return among(random, candidates, (i) => !goesOn || isNew(i), oddsOf);
   };
@@ -99,7 +99,7 @@ const faultsLate: Strategy = (random, { steps }) => {
  * does not carry over, for an agent here may have several steps to choose from).
  */
 const priorities: Strategy = (random, { steps, agents }) => {
-  const ranks = Array.from({ length: agents }, () => random.nextDouble());
+  const ranks = Array.from({ length: agents }, () => nextFraction(random));
   const changes = new Set(Array.from({ length: PRIORITY_CHANGES }, () => any(random, steps)));
   let lowest = 0;
   const first = (candidates: CandidateSteps): number => {
@@ -169,9 +169,16 @@ function among(
     i === 0 || candidates.action(step) !== candidates.action(steps[i - 1]!) ? [i] : [],
   );
   const odds = starts.map((start) => oddsOf(candidates.action(steps[start]!)));
-  let left = random.nextDouble() * odds.reduce((sum, one) => sum + one, 0);
+  let left = nextFraction(random) * odds.reduce((sum, one) => sum + one, 0);
   let pick = 0;
   while (pick < odds.length - 1 && left >= odds[pick]!) left -= odds[pick++]!;
   const [start, end] = [starts[pick]!, starts[pick + 1] ?? steps.length];
   return steps[start + any(random, end - start)]!;
+}
+
+/** A number from 0 up to 1, exclusive, with 53 random bits. */
+export function nextFraction(random: Random): number {
+  const high = random.nextInt(0, 2 ** 26 - 1);
+  const low = random.nextInt(0, 2 ** 27 - 1);
+  return (high * 2 ** 27 + low) / 2 ** 53;
 }

@@ -1,9 +1,9 @@
 /**
- * Adapts walks to fast-check: an arbitrary draws them, and a model run of commands executes them. A walk is drawn
- * lazily, because its choices depend on the current state.
+ * Walks, which fast-check executes as model runs of commands. A random walk is drawn lazily, because its choices depend on
+ * the current state.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { canRunScenarios } from "../../modelling/model/generated-parts.ts";
 import type { ActionWithChoice } from "../../modelling/model/plain.ts";
 import { MAX_SEED } from "./shared.ts";
@@ -73,7 +73,7 @@ export class ScriptedWalkRunner implements ReplayableWalk {
 }
 
 /** A walk of at most `steps` steps, each chosen when it is taken. */
-class DrawnWalk implements ReplayableWalk {
+export class DrawnWalk implements ReplayableWalk {
   finding: WalkFinding | undefined;
   readonly #random: fc.Random;
   readonly #options: WalkOptions;
@@ -120,28 +120,6 @@ export interface WalkOptions {
   readonly steps: number;
   /** Called before each step; `true` stops the walk. */
   isStopped(): boolean;
-}
-
-/** The arbitrary of walks. It does not shrink; `minimizeWalkFinding` does that. */
-export class WalkArbitrary extends fc.Arbitrary<ReplayableWalk> {
-  readonly #options: WalkOptions;
-
-  constructor(options: WalkOptions) {
-    super();
-    this.#options = options;
-  }
-
-  override generate(random: fc.Random): fc.Value<ReplayableWalk> {
-    return new fc.Value<ReplayableWalk>(new DrawnWalk(random.clone(), this.#options), undefined);
-  }
-
-  override canShrinkWithoutContext(_value: unknown): _value is ReplayableWalk {
-    return false;
-  }
-
-  override shrink(): fc.Stream<fc.Value<ReplayableWalk>> {
-    return fc.Stream.nil();
-  }
 }
 
 /**

@@ -25,12 +25,7 @@ const ROOT: Position = { round: 0, index: 0 };
 
 /** Any JSON value. The ADO stores methods in this form and does not interpret them. */
 export type Method =
-  | string
-  | number
-  | boolean
-  | null
-  | readonly Method[]
-  | { readonly [field: string]: Method };
+  string | number | boolean | null | readonly Method[] | { readonly [field: string]: Method };
 
 /**
  * One owner's round: the position it adopted, the methods it invoked, and how many of them it committed. Rounds count from 1,

@@ -12,9 +12,7 @@ import { type ClientStepWriter, fileNameInReports } from "./steps/step-text.ts";
 
 /** A note is the JSON of one of these. */
 type Note =
-  | ["returns", operation: string]
-  | ["throws", operation: string, error: string]
-  | ["cut", where: string];
+  ["returns", operation: string] | ["throws", operation: string, error: string] | ["cut", where: string];
 
 export interface ClientRunFacts {
   /** The operations of the workload. */

@@ -15,9 +15,7 @@ type Bounds = { readonly [name: string]: number };
  * `"off"` is 0, and keeps the bound out of reports until a run raises it. `min` is the least value that the harness works with.
  */
 export type Budget =
-  | number
-  | "off"
-  | { readonly default: number; readonly simulated?: number; readonly min?: number };
+  number | "off" | { readonly default: number; readonly simulated?: number; readonly min?: number };
 
 /** A value, or a function that gives it for the bounds of a run. */
 export type ByBounds<T> = T | ((bounds: Bounds) => T);

@@ -92,7 +92,7 @@ export class ViolationCallMinimizer {
     judge: ActionOmissionAttempt["judge"],
   ): Interruptible<Trail | undefined> {
     const earlier = getOrCreate(this.#least, symptom, () => []);
-    for (let least = trail; ; ) {
+    for (let least = trail; ;) {
       const roles = this.#rolesOf(least);
       if (earlier.some(isLeftOf(roles))) return undefined;
       const smaller = yield* this.#follow(least, roles, judge);

@@ -42,9 +42,7 @@ export const isStepSequence = (reading: EventInterpretation): reading is KnownSe
 
 /** A value, a predicate on it, or patterns for some of its fields. */
 type Pattern<V> =
-  | V
-  | ((value: V) => boolean)
-  | (V extends object ? { readonly [K in keyof V]?: Pattern<V[K]> } : never);
+  V | ((value: V) => boolean) | (V extends object ? { readonly [K in keyof V]?: Pattern<V[K]> } : never);
 
 /** {@link Known}, typed by the actions and parameters of a model. */
 type KnownOf<M> =

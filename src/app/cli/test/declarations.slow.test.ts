@@ -7,7 +7,7 @@ const inPackage = (path: string): string => fileURLToPath(new URL(`../../../../.
 
 test("the declarations compile in a strict project without skipLibCheck and without Node's types", () => {
   const doors = ["index", "systems/language/load", "systems/compiled/compiled-system", "app/testing/drive"];
-  const flags = "--strict --noEmit --module nodenext --target es2023 --listFiles".split(" ");
+  const flags = "--strict --noEmit --module nodenext --target es2026 --listFiles".split(" ");
   const words = [
     inPackage("node_modules/typescript/bin/tsc"),
     ...flags,

@@ -37,7 +37,7 @@ function typeErrorsIn(files: readonly (readonly [path: string, text: string])[])
     skipLibCheck: true,
     allowImportingTsExtensions: true,
     module: "nodenext",
-    target: "es2023",
+    target: "es2026",
     types: ["node"],
   };
   const cwd = folder({

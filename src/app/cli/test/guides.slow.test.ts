@@ -2,9 +2,8 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { packageFolder } from "../../../modelling/model/stack.ts";
-import { lacksPipForSdk } from "../../../systems/clients/test/fixtures/plain-python-client.ts";
 import { lacksJava } from "../../../systems/nodes/hosts/java/test/fixtures/java.ts";
-import { lacksPython } from "../../../systems/nodes/hosts/python/test/fixtures/python.ts";
+import { lacksPip, lacksPython } from "../../../systems/nodes/hosts/python/test/fixtures/python.ts";
 import { lacksCargo } from "../../../systems/nodes/test/fixtures/cargo.ts";
 import { lacksGo } from "../../../systems/nodes/test/process/fixtures/go.ts";
 import { isLong } from "../../../test/fixtures/tiers.ts";
@@ -15,8 +14,8 @@ const LACKS_COMPILER: { readonly [page: string]: boolean } = {
   "docs/how-to/go.md": lacksGo,
   "docs/how-to/java.md": lacksJava,
   "docs/how-to/python.md": lacksPython,
-  "docs/how-to/python-clients.md": lacksPipForSdk,
-  "docs/findings/python-traps.md": lacksPipForSdk,
+  "docs/how-to/python-clients.md": lacksPip,
+  "docs/findings/python-traps.md": lacksPip,
   "docs/how-to/rust.md": lacksCargo,
 };
 

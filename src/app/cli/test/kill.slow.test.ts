@@ -7,7 +7,7 @@ import { counting, folder, muchado, stableAnswer } from "./fixtures/command.ts";
 
 /** Random milliseconds, the same in every test run. */
 function* delays(seed: number, most: number): Generator<number> {
-  for (let x = seed; ; ) {
+  for (let x = seed; ;) {
     x = (Math.imul(x, 1_664_525) + 1_013_904_223) >>> 0;
     yield (most * x) / 2 ** 32;
   }

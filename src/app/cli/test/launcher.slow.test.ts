@@ -11,12 +11,13 @@ test("the launcher prints nothing of its own, whatever flags Node knows", async 
 
 test("the launcher names the supported versions if Node is too old", async () => {
   const cwd = folder({
-    "old.mjs": `delete process.availableMemory; await import(${JSON.stringify(pathToFileURL(launcher).href)});`,
+    "old.mjs": `Object.defineProperty(process.versions, "node", { value: "24.1.0" });
+await import(${JSON.stringify(pathToFileURL(launcher).href)});`,
   });
-  const { stderr } = await muchado([], { cwd, launcher: "old.mjs" });
-  expect(stderr).toMatch(/^muchado: it needs Node 20\.19, or 22\.12 or later; this is v\d+\.\d+\.\d+\n/);
+  const { stderr, exitCode } = await muchado([], { cwd, launcher: "old.mjs" });
+  expect([stderr, exitCode]).toEqual(["muchado: it needs Node 26 or later; this is v24.1.0\n", 70]);
   const manifest = readFileSync(new URL("../../../../../package.json", import.meta.url), "utf8");
-  expect(JSON.parse(manifest)).toMatchObject({ engines: { node: "^20.19.0 || >=22.12.0" } });
+  expect(JSON.parse(manifest)).toMatchObject({ engines: { node: ">=26" } });
 });
 
 test("the launcher caches the compiled engine, and ignores a damaged cache", async () => {

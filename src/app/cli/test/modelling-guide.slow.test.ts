@@ -90,7 +90,7 @@ describe("docs/reference/models.md", () => {
   test("has examples that pass the type check", async () => {
     const names = Object.keys(muchado).join(", ");
     const cwd = project({ "examples.ts": `import { ${names} } from "muchado"; ${examples}; make();` });
-    const options = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2023", "--skipLibCheck"];
+    const options = ["--noEmit", "--strict", "--module", "nodenext", "--target", "es2026", "--skipLibCheck"];
     const compiler = join(root, "node_modules/.bin/tsc");
     const run = promisify(execFile)(compiler, [...options, "examples.ts"], { cwd });
     expect(

@@ -114,7 +114,7 @@ async function writeAll(
 
 /** Repeats the write until all bytes are written. */
 async function writeBytes(file: FileHandle, bytes: Uint8Array): Promise<void> {
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     const { bytesWritten } = await file.write(bytes, at);
     at += bytesWritten;
   }
@@ -211,7 +211,7 @@ export class CheckpointReader {
   #read(file: number, length: number, position: number): Buffer {
     const buffer = Buffer.alloc(length);
     try {
-      for (let at = 0; at < length; ) {
+      for (let at = 0; at < length;) {
         const count = readSync(file, buffer, at, length - at, position + at);
         if (count === 0) this.#refuse(NOT_WHOLE);
         at += count;

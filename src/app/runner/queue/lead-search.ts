@@ -86,7 +86,7 @@ async function lead(setting: Setting, asked: Asked): Promise<Exploration> {
   const recruiting = new WorkerRecruiter(server, randomUUID(), partitions);
   await checkpoints.verify(asked.groups);
   try {
-    for (let losses = 0; losses < MAX_LOSSES; ) {
+    for (let losses = 0; losses < MAX_LOSSES;) {
       const result = await attempt(setting, asked, recruiting);
       if (result === undefined) checkpoints.discard();
       else if (result === "gave way") printRemark("another search waits for workers too, and goes first");

@@ -183,7 +183,7 @@ class Rounds {
   }
 
   async #search(inference: InvariantInference): Promise<InferenceOutcome> {
-    for (const context = this.#context; ; ) {
+    for (const context = this.#context; ;) {
       const ending = await this.#pace.run(() => inference.advance());
       if (ending !== undefined) return ending;
       context.resources.line.showCount(inference.counterexamples, "excluded state", context.seconds);

@@ -121,7 +121,7 @@ async function runAtRandom(instance: Instance, task: SweepScoutTask): Promise<Ra
     isSpent: (taken: number) => slice.isSpent(steps + taken),
     isRaw: true,
   };
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const { violation, ...done } = await simulate(instance, { ...options, from });
     runs += done.runs;
     steps += done.runs + done.taken;

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import type { Plugin } from "esbuild";
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { specifierWithRevision } from "../../../modelling/model/bundling/bundled-models.ts";
-import { buildWithEsbuild } from "../../../modelling/model/bundling/bundler.ts";
+import { buildWithEsbuild, USER_CODE_TARGET } from "../../../modelling/model/bundling/bundler.ts";
 import { engineImportNameOf, engineModuleUrls } from "../../../modelling/model/bundling/engine-modules.ts";
 import { readPackageManifest } from "../../../modelling/model/bundling/manifest.ts";
 import { isEngineFile } from "../../../modelling/model/stack.ts";
@@ -47,7 +47,7 @@ async function bundle(path: string, hasWorkspace: boolean): Promise<ModuleCode> 
     write: false,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: USER_CODE_TARGET,
     minify: true,
     legalComments: "none",
     logLevel: "silent",

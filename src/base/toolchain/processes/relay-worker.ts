@@ -108,7 +108,7 @@ function converse(address: string, port: MessagePort, tell: (line: string) => vo
     lines = 0;
     if (text !== null) stdio.write(text);
   });
-  return stdio.on("data", (bytes) => {
+  return stdio.on("data", (bytes: Buffer) => {
     for (const line of cutter.cut(bytes)) if (lines++ < MAX_UNASKED_LINES) tell(line);
   });
 }

@@ -104,7 +104,7 @@ export class RunningProgram {
     // The first slice has begun already.
     let left = 1000 * seconds + PIPE_WAIT_SLICE_MILLISECONDS;
     Atomics.store(this.#alarm, 0, 1);
-    for (let isOver = false; this.#lines.length === 0 && !isOver; ) {
+    for (let isOver = false; this.#lines.length === 0 && !isOver;) {
       if (Atomics.exchange(this.#alarm, 0, 1) === 0) left -= PIPE_WAIT_SLICE_MILLISECONDS;
       isOver = seconds === 0 || left <= 0 || this.#hasNews;
       if (!this.#sendRest(pipes) || isOver) wakePipeReader(pipes);

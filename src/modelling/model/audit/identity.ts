@@ -24,12 +24,7 @@ export const COMPARE_BY_EQUAL_ADVICE =
  * * `apart`: a part is a new object each time that it is read.
  */
 export type ObjectIdentityMode =
-  | "own"
-  | "bare"
-  | "shared"
-  | "shared with values"
-  | "shared if flat"
-  | "apart";
+  "own" | "bare" | "shared" | "shared with values" | "shared if flat" | "apart";
 
 /** Each part is compared with at most this many others. */
 const MAX_PARTS = 64;

@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { BuildFailure, Plugin } from "esbuild";
 import { displayPath } from "../stack.ts";
 import { bundledModelFile } from "./bundled-models.ts";
-import { buildWithEsbuild } from "./bundler.ts";
+import { buildWithEsbuild, USER_CODE_TARGET } from "./bundler.ts";
 import { ENGINE_NAMESPACE, engineImportNameOf, engineModuleUrls } from "./engine-modules.ts";
 
 /** An ES module, and its source map. */
@@ -41,7 +41,7 @@ export async function bundleModule(
     ignoreAnnotations: true,
     platform: "node",
     format: "esm",
-    target: "node20",
+    target: USER_CODE_TARGET,
     loader: { ".TS": "ts", ".MTS": "ts", ".JS": "js", ".MJS": "js" },
     sourcemap: "external",
     write: false,

@@ -4,6 +4,9 @@ import type { BuildOptions, BuildResult, SameShape, TransformOptions, TransformR
 
 type Esbuild = typeof import("esbuild");
 
+/** The syntax to which users' code is compiled. The digests in stored certificates and checkpoints depend on it. */
+export const USER_CODE_TARGET = "node20";
+
 export const buildWithEsbuild = <T extends BuildOptions>(
   options: SameShape<BuildOptions, T>,
 ): Promise<BuildResult<T>> => withRestart((esbuild) => esbuild.build<T>(options));

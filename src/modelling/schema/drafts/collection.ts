@@ -123,7 +123,7 @@ export const setPrototype: object = Object.create(bagPrototype, {
     *value(this: CollectionDraft & { readonly size: number; has(element: unknown): boolean }) {
       const first = this.values();
       let seen: Set<unknown> | undefined;
-      for (let rest = first; rest.length > 0; ) {
+      for (let rest = first; rest.length > 0;) {
         for (const element of rest) if (this.has(element)) yield element;
         const now = this.values();
         if (now.every((element, i) => element === first[i])) return;

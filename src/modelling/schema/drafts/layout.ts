@@ -11,9 +11,7 @@ export interface BitPosition {
 
 /** Positions of a type's parts, shaped like the type. */
 export type PackedAddress =
-  | BitPosition
-  | readonly PackedAddress[]
-  | { readonly [part: string]: PackedAddress };
+  BitPosition | readonly PackedAddress[] | { readonly [part: string]: PackedAddress };
 
 /** Allocates bit positions in order. A run of bits crosses a word boundary only if it starts at one. */
 export class BitAllocator {

@@ -48,7 +48,7 @@ export class NumberSorter {
     for (let i = 1; i < length; i++) {
       const number = given[i]!;
       let at = 0;
-      for (let end = i; at < end; ) {
+      for (let end = i; at < end;) {
         const middle = (at + end) >>> 1;
         if (this.#isBefore(number, sorted[middle]!)) end = middle;
         else at = middle + 1;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stateDiffLines } from "../diff.ts";
 import { changedFields, printedFields } from "../fields.ts";
@@ -24,7 +24,7 @@ describe("the printed fields of a value", () => {
     ]);
   });
 
-  test("change exactly where the difference of two values says so", () => {
+  test("change exactly where the difference of two values says so", async () => {
     const twoValues = states.chain(({ type, value }) => fc.tuple(fc.constant(type), value, value));
     const property = fc.property(twoValues, ([type, before, after]) => {
       const changed = changedFields(type, before, after).map(({ path }) => path);
@@ -34,6 +34,6 @@ describe("the printed fields of a value", () => {
       expect(lines.every((line) => changed.some((path) => isOf(line, path)))).toBe(true);
       expect(changed.every((path) => lines.some((line) => isOf(line, path)))).toBe(true);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });

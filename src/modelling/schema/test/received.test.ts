@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Domain } from "../domain.ts";
 import { GeneratedCodeUnit } from "../drafts/code-unit.ts";
@@ -48,7 +48,7 @@ function domainsIn(
 }
 
 describe("the choices of a parameter", () => {
-  test("are the same in the generated loop as on plain data, and each has a code of its own", () => {
+  test("are the same in the generated loop as on plain data, and each has a code of its own", async () => {
     const stateAndValue = states.chain((state) => fc.tuple(fc.constant(state), state.value));
     const property = fc.property(stateAndValue, ([{ type }, value]) => {
       const packed = new Packed(type);
@@ -59,17 +59,17 @@ describe("the choices of a parameter", () => {
         expect(new Set(found.map(([code]) => code)).size).toBe(found.length);
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("are the values of its type, if it is drawn from a type", () => {
+  test("are the values of its type, if it is drawn from a type", async () => {
     const small = scalars().filter(({ type }) => type.size <= 300);
     const property = fc.property(small, ({ type }) => {
       const found = looped(new Packed(record({ x: type })), asDomain(type), []);
       expect(found.map(([, choice]) => choice)).toEqual(type.values());
       expect(asDomain(type).choices(undefined, undefined)).toEqual(type.values());
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test("may depend on the state", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BitAllocator } from "../drafts/layout.ts";
 import { fieldAddress } from "../types/record.ts";
@@ -8,16 +8,16 @@ import { states } from "./fixtures/states.ts";
 const stateAndValue = states.chain((state) => fc.tuple(fc.constant(state), state.value));
 
 describe("the layout of any state", () => {
-  test("gives back the value that was stored", () => {
+  test("gives back the value that was stored", async () => {
     const property = fc.property(stateAndValue, fc.constantFrom(31, 32), ([{ type }, value], wordBits) => {
       const packed = new Packed(type, wordBits);
       packed.value = value;
       expect(packed.value).toEqual(value);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("is canonical: storing a value overwrites every bit of the layout's mask and no other", () => {
+  test("is canonical: storing a value overwrites every bit of the layout's mask and no other", async () => {
     const property = fc.property(stateAndValue, ([{ type }, value]) => {
       const packed = new Packed(type);
       const storedOver = (bits: number): Int32Array => {
@@ -31,10 +31,10 @@ describe("the layout of any state", () => {
       expect(overOnes.map((bits, i) => bits & packed.mask[i]!)).toEqual(overZeros);
       expect(overOnes.map((bits, i) => bits | packed.mask[i]!)).toEqual(overZeros.map(() => -1));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("keeps fields apart", () => {
+  test("keeps fields apart", async () => {
     const property = fc.property(states, ({ type }) => {
       const { address, words } = new Packed(type);
       const together = new Int32Array(words.length);
@@ -45,10 +45,10 @@ describe("the layout of any state", () => {
         for (const i of together.keys()) together[i]! |= mask[i]!;
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("uses no more than 31 bits of a word where that is asked for and no field is wider", () => {
+  test("uses no more than 31 bits of a word where that is asked for and no field is wider", async () => {
     const property = fc.property(states, ({ type }) => {
       const space = new BitAllocator(31);
       const address = type.allocate(space);
@@ -56,6 +56,6 @@ describe("the layout of any state", () => {
       type.mark(mask, address);
       expect(space.wide || mask.every((bits) => bits >= 0)).toBe(true);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });

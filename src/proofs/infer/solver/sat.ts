@@ -82,7 +82,7 @@ export class SatSolver {
     let met = 0;
     let restart = FIRST_RESTART;
     let interval = FIRST_RESTART;
-    for (let next = 0; !this.#isContradictory; ) {
+    for (let next = 0; !this.#isContradictory;) {
       const conflict = this.#propagate();
       if (conflict !== undefined) {
         this.#learn(conflict);

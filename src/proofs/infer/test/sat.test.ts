@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { Circuit, notWire } from "../solver/circuit.ts";
 import { CircuitQuery } from "../solver/circuit-query.ts";
@@ -23,10 +23,10 @@ function solverFor(variables: number): SatSolver {
 }
 
 describe("the SAT solver", () => {
-  test("agrees with enumeration while clauses are added, and its solutions and cores are right", () => {
+  test("agrees with enumeration while clauses are added, and its solutions and cores are right", async () => {
     const clauses = fc.array(literals({ minLength: 2, maxLength: 4 }), { minLength: 5, maxLength: 20 });
     const rounds = fc.array(fc.tuple(clauses, literals({ minLength: 0, maxLength: 4 })), { minLength: 4 });
-    fc.assert(
+    await fc.assert(
       fc.property(rounds, (all) => {
         const solver = solverFor(VARIABLES);
         const added = [] as number[][];

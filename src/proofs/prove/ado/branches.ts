@@ -136,7 +136,7 @@ export class SymbolicAdoBranches {
     /** The positions on the branch to `end` that have a method, from the root on. */
     const walk = (world: TermEvaluator, ...end: ConcreteDatum[]): ConcreteDatum[][] => {
       const found: ConcreteDatum[][] = [];
-      for (let at = end; world.with(position, at, () => world.value(goesOn)); ) {
+      for (let at = end; world.with(position, at, () => world.value(goesOn));) {
         if ((at[1] as number) >= 1) found.unshift(at);
         const next = world.with(position, at, () => from.map((term) => world.value(term) as number));
         // In a circle, the check of the translation then finds the definition false.

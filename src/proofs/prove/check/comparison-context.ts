@@ -44,8 +44,7 @@ export interface TranslationCheckFindings {
 
 /** What the formulas say of errors. After a `limit` they do not say what the code does. */
 export type PredictedErrors =
-  | { readonly kind: "none" | "limit" }
-  | { readonly kind: "throws"; readonly hazard: ExecutionHazard };
+  { readonly kind: "none" | "limit" } | { readonly kind: "throws"; readonly hazard: ExecutionHazard };
 
 type Code = Pick<HazardsAndWatchpoints, "hazards" | "watchpoints">;
 

@@ -112,7 +112,7 @@ const LARGEST = 2 ** 31;
 /** The first numbers above `least` at which a test changes its answer. Beyond the first few, it must change only once in a doubling. */
 function turningPoints(least: number, holds: (value: number) => boolean | undefined): number[] {
   const points: number[] = [];
-  for (let low = least; low < LARGEST && points.length < MAX_TURNING_POINTS; ) {
+  for (let low = least; low < LARGEST && points.length < MAX_TURNING_POINTS;) {
     let high = low - least < 16 ? low + 1 : least + 2 * (low - least);
     const [before, after] = [holds(low), holds(high)];
     if (after === undefined) break;

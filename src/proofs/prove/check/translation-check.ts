@@ -153,7 +153,7 @@ export class TranslationCheck {
   narrowBreach(): void {
     for (const name of this.#bench.translation.scope.free) {
       const least = (): Assignments => this.breaches[0]!.instance.bounds;
-      for (let low = this.#instance.bounds[name]!; least()[name]! - low > 1; ) {
+      for (let low = this.#instance.bounds[name]!; least()[name]! - low > 1;) {
         const middle = Math.floor((low + least()[name]!) / 2);
         const bounds = { ...least(), [name]: middle };
         if (this.breaches[0]!.action === undefined) this.trialAt(bounds)?.compareStarts();

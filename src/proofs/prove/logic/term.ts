@@ -10,18 +10,7 @@ export type Sort = string;
 
 /** There is no `or` and no `exists`: both are written with `not`. `sum` is linear, and `div` and `mod` divide by a constant. */
 export type Operator =
-  | "literal"
-  | "variable"
-  | "apply"
-  | "not"
-  | "and"
-  | "ite"
-  | "="
-  | "<="
-  | "sum"
-  | "div"
-  | "mod"
-  | "forall";
+  "literal" | "variable" | "apply" | "not" | "and" | "ite" | "=" | "<=" | "sum" | "div" | "mod" | "forall";
 
 /** Gives concrete values to terms; see `interpretation.ts`. Its methods throw `TooMuchWork` if they cannot tell. */
 export interface TermEvaluator {

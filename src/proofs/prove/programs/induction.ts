@@ -216,7 +216,7 @@ export class HoudiniInduction {
       for (const guess of (await this.#coreOf(open, [...needed], others)) ?? others) needed.add(guess);
     };
     for (const stage of this.stages.slice(1)) await addCore(this.obligationsOf(stage));
-    for (let done = 0; done < needed.size; ) {
+    for (let done = 0; done < needed.size;) {
       const latest = [...needed].slice(done);
       done = needed.size;
       for (const stage of this.stages.slice(1)) await addCore(this.#ofConjuncts(stage, latest));

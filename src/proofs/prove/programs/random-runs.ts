@@ -79,7 +79,7 @@ export class RandomRunGenerator {
       WEIGHTS[step.kind] * eagerness[me]! * (WEIGHTS[step.kind] < WEIGHTS.begin ? faults + 0.001 : 1);
     const first = AbstractState.first(this.#program, clients, (states) => random.pick(states));
     const [steps, refused]: [ConcreteTransition[], RandomProgramRun["refused"][number][]] = [[], []];
-    for (let before = first; steps.length < length && !steps.at(-1)?.outcome.fault; ) {
+    for (let before = first; steps.length < length && !steps.at(-1)?.outcome.fault;) {
       const fresh = {
         number: [...values.number, 10 + steps.length],
         string: [...values.string, `s${steps.length}`],

@@ -168,7 +168,7 @@ export class UncoveredBranchSearch {
         isSought(way) &&
         (mayFail ? !way.isTakenInError : way.of !== "error") &&
         originsOf(way).some((one) => hasSameJsonText(one, origin));
-      for (let sought = ways.filter(isOpen); sought.length > 0; ) {
+      for (let sought = ways.filter(isOpen); sought.length > 0;) {
         const found = await size.seek(origin, {
           keys: sought.map(({ key }) => key),
           mayFail,

@@ -18,7 +18,7 @@ export function shrinkState(
   // The candidates before `passed` have failed, and come again only after all others.
   for (let hasShrunk = true; hasShrunk; passed = 0) {
     hasShrunk = false;
-    for (let all = [...simpler(root, best)]; passed < all.length; ) {
+    for (let all = [...simpler(root, best)]; passed < all.length;) {
       const next = tryConvertToState(root, all[passed]);
       if (next === undefined || !test(next)) passed++;
       else [best, all, hasShrunk] = [next, [...simpler(root, next)], true];

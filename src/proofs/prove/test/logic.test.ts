@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Literal } from "../logic/data.ts";
 import { and, atMost, equals, ite, not, or, simplifyGiven } from "../logic/formulas.ts";
@@ -106,15 +106,15 @@ const values = fc.array(fc.integer({ min: -1, max: 3 }), { minLength: 3, maxLeng
 const at = (term: Term, numbers: readonly number[]): Literal =>
   evaluate(makeSubstitution(VARIABLES, numbers.map(literal))(term));
 
-test("simplifying keeps the meaning of a formula", () => {
-  fc.assert(
+test("simplifying keeps the meaning of a formula", async () => {
+  await fc.assert(
     fc.property(formula, values, ({ term, value }, numbers) => at(term, numbers) === value(numbers)),
     { numRuns: 2000 },
   );
 });
 
-test("simplifying by a premise keeps the meaning of a formula wherever the premise holds", () => {
-  fc.assert(
+test("simplifying by a premise keeps the meaning of a formula wherever the premise holds", async () => {
+  await fc.assert(
     fc.property(formula, formula, values, (premise, one, numbers) => {
       fc.pre(premise.value(numbers));
       const both = ite(premise.term, one.term, not(one.term));

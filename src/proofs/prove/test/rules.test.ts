@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import {
   type AdoR,
@@ -73,9 +73,9 @@ function isAllowed(before: AdoR, after: AdoR, given: { leastPush: 0 | 1 }): bool
   );
 }
 
-test("the rules of a proof allow exactly the steps that a search allows", () => {
+test("the rules of a proof allow exactly the steps that a search allows", async () => {
   const counts = { true: 0, false: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(step, options, ({ before, after }, given) => {
       const specification = adoSpecification(given);
       const [was, now] = [before, after].map((rounds) => ({ rounds, answers: [] }));
@@ -89,10 +89,10 @@ test("the rules of a proof allow exactly the steps that a search allows", () => 
   expect(Math.min(counts.true, counts.false)).toBeGreaterThan(500);
 });
 
-test("a search accepts every answer that a proof accepts", () => {
+test("a search accepts every answer that a proof accepts", async () => {
   let accepted = 0;
   const given = { result: (methods: readonly unknown[]) => methods.length };
-  fc.assert(
+  await fc.assert(
     fc.property(reachable, position, small(0, 1), (rounds, at, error) => {
       const result = (isPositionInAdoTree(rounds, at) ? branch(rounds, at).length : 0) + error;
       const view = { rounds, answers: [{ at, result }] };
@@ -105,8 +105,8 @@ test("a search accepts every answer that a proof accepts", () => {
   expect(accepted).toBeGreaterThan(50);
 });
 
-test("the ADO's theorems hold of rounds as plain data", () => {
-  fc.assert(
+test("the ADO's theorems hold of rounds as plain data", async () => {
+  await fc.assert(
     fc.property(step, position, position, ({ before, after }, at, commit) => {
       expect(isRoundTree(before) && areCommitsAdopted(before)).toBe(true);
       for (const [name, theorem] of Object.entries(ADO_THEOREMS))
@@ -116,11 +116,11 @@ test("the ADO's theorems hold of rounds as plain data", () => {
   );
 });
 
-test("the interpreter evaluates the ADO's isAllowed and branch exactly as JavaScript does", () => {
+test("the interpreter evaluates the ADO's isAllowed and branch exactly as JavaScript does", async () => {
   const { program } = createSymbolicProgram();
   const interpreted = (code: unknown, ...given: unknown[]) =>
     callSymbolicFunction(program.valueOf(code), ...given.map((one) => program.valueOf(one)));
-  fc.assert(
+  await fc.assert(
     fc.property(step, options, position, ({ before, after }, given, at) => {
       const { hazards } = executeSymbolically(true, () => {
         expect(isTruthy(interpreted(isAllowed, before, after, given))).toBe(

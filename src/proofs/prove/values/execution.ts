@@ -87,11 +87,7 @@ export const noHazardHypothesis = (hazards: readonly ExecutionHazard[]): Term =>
  * watchpoint.
  */
 export type TranslationWatchpoint =
-  | BranchWatchpoint
-  | OperandsWatchpoint
-  | UnwatchedOperations
-  | LoopWatchpoints
-  | WorkSizeWatchpoint;
+  BranchWatchpoint | OperandsWatchpoint | UnwatchedOperations | LoopWatchpoints | WorkSizeWatchpoint;
 
 /** One side of a condition, a threshold or a truth value that is used as data, one number of iterations, or an error. */
 export interface BranchWatchpoint {

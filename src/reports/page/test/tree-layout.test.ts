@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { AdoCacheDrawing } from "../../../modelling/model/property.ts";
 import { treeLayout } from "../tree-layout.ts";
@@ -35,13 +35,13 @@ describe("the layout of a tree", () => {
     });
   });
 
-  test("never puts two caches in one place", () => {
+  test("never puts two caches in one place", async () => {
     const parents = fc.array(fc.nat(), { maxLength: 12 });
     const property = fc.property(parents, (numbers) => {
       const caches = numbers.map((n, i) => cache(String(i), n % (i + 1) === i ? null : String(n % (i + 1))));
       const places = Object.values(placesOf(caches)).map(String);
       expect(new Set(places).size).toBe(caches.length);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });

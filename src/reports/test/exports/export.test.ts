@@ -1,5 +1,5 @@
 import { Ajv2020 } from "ajv/dist/2020.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { StateShape } from "../../../modelling/schema/shape.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
@@ -137,12 +137,12 @@ describe("a trace as a Mermaid diagram", () => {
     expect(lines.at(-2)).toContain("<br/>✗ frame 2 came first");
   });
 
-  test("is read by its grammar, whatever a model calls things", () => {
+  test("is read by its grammar, whatever a model calls things", async () => {
     for (const document of documents) expect(mermaidProblem(mermaidText(document))).toBeUndefined();
     const property = fc.property(fc.constantFrom(...documents), oddTexts, (document, text) => {
       expect(mermaidProblem(mermaidText(withText(document, text)))).toBeUndefined();
     });
-    fc.assert(property, { numRuns: scaled(13) });
+    await fc.assert(property, { numRuns: scaled(13) });
   });
 
   test("escapes special characters as entity codes", () => {
@@ -152,12 +152,12 @@ describe("a trace as a Mermaid diagram", () => {
 });
 
 describe("a trace as SVG", () => {
-  test("is well-formed, whatever a model calls things", () => {
+  test("is well-formed, whatever a model calls things", async () => {
     for (const document of documents) expect(xmlProblem(svgText(document))).toBeUndefined();
     const property = fc.property(fc.constantFrom(...documents), oddTexts, (document, text) => {
       expect(xmlProblem(svgText(withText(document, text)))).toBeUndefined();
     });
-    fc.assert(property, { numRuns: scaled(13) });
+    await fc.assert(property, { numRuns: scaled(13) });
   });
 
   test("has a path for each arrow and a dot for each point", () => {

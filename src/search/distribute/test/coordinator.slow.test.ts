@@ -1,5 +1,5 @@
 import { setTimeout as wait } from "node:timers/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel, type ModelReference } from "../../../modelling/model/load.ts";
@@ -32,8 +32,8 @@ async function agreed(...asked: Parameters<typeof search>) {
   return run;
 }
 
-describe("a search on several machines gives the counts, verdicts and traces of a search on one", () => {
-  const plans = fc.sample(modelPlans, { numRuns: 9, seed: 27 });
+describe("a search on several machines gives the counts, verdicts and traces of a search on one", async () => {
+  const plans = await fc.sample(modelPlans, { numRuns: 9, seed: 27 });
 
   test.each(sampleOf([...plans.keys()], 2))("for random model %i", async (i) => {
     const argument = { ...plans[i], padding: PADDINGS[i % PADDINGS.length] };

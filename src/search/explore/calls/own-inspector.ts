@@ -97,10 +97,25 @@ export function inspectV8Function(code: object): V8FunctionInternals {
     const scopes = list ? Array.from(resolveRemoteObjects([list])[0] as ArrayLike<Scope>) : [];
     return {
       start: location?.value,
-      scopes: scopes.filter(({ description }) => description !== "Global").map(({ object }) => object),
+      scopes: scopes
+        .filter(({ description }) => description !== "Global")
+        .map(({ object }) => variablesOf(object)),
       isInWith: scopes.some(({ description }) => description.startsWith("With Block")),
     };
   });
+}
+
+/** V8 throws on a read of a variable that is not initialised. In this copy, it is `undefined`. */
+function variablesOf(scope: object): V8FunctionInternals["scopes"][number] {
+  const variables = Object.create(null);
+  for (const name of Object.getOwnPropertyNames(scope)) {
+    try {
+      variables[name] = Reflect.get(scope, name);
+    } catch {
+      variables[name] = undefined;
+    }
+  }
+  return variables;
 }
 
 const scripts = new Map<string, SourceMappedScript | null>();

@@ -57,7 +57,7 @@ export function analyseDeadValues(
   const obstacle = whyNoDeadValues(instance, properties);
   if (obstacle !== undefined) throw new NoDeadValues(`${name}: --reduce dead is not possible${obstacle}`);
   const map = stateBitLayoutOf(instance);
-  for (let patience = SPECULATIVE_RUN_MILLISECONDS; ; ) {
+  for (let patience = SPECULATIVE_RUN_MILLISECONDS; ;) {
     try {
       const declared = declaredDeadValueRules(map);
       const evidence = sampleAccessEvidence(map, properties, sampledStates, patience);

@@ -141,7 +141,7 @@ export class StepAccessObserver implements AccessWatcher, ActionCallWatcher {
     if (this.#isRepeating) return;
     const { leafAt, cellAt, cells } = this.#map;
     const isNarrow = bitCount(mask) <= MAX_GUARD_BITS;
-    for (let bits = mask & ~this.#overwritten[word]!; bits !== 0; ) {
+    for (let bits = mask & ~this.#overwritten[word]!; bits !== 0;) {
       const at = 32 * word + 31 - Math.clz32(bits & -bits);
       const [leaf, cell] = [leafAt[at]!, cellAt[at]!];
       if (leaf >= 0 && !this.#leaves.includes(leaf)) this.#leaves.push(leaf);

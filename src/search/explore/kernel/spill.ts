@@ -116,7 +116,7 @@ export class DiskSpiller {
     if (list[SpillListFieldOffset.held]! > listRoom) throw new Error("a list of held states has overflowed");
     const chunk = this.#chunk;
     const end = owner * listRoom + list[SpillListFieldOffset.held]!;
-    for (let place = owner * listRoom + list[SpillListFieldOffset.pendingFrom]!; place < end; ) {
+    for (let place = owner * listRoom + list[SpillListFieldOffset.pendingFrom]!; place < end;) {
       let count = 0;
       for (; place < end && count < CHUNK * STATES_PER_BLOCK; place++) {
         if ((duplicates[place >>> 5]! & (1 << place)) !== 0) continue;

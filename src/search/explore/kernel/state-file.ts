@@ -6,7 +6,7 @@ import type { SpillFile } from "./spill-file.ts";
 
 /** Fills `words` from the word at `position` on.  @throws Error */
 export function readWords({ file }: SpillFile, words: Int32Array, position: number): void {
-  for (let at = 0; at < words.byteLength; ) {
+  for (let at = 0; at < words.byteLength;) {
     const count = readSync(file, words, at, words.byteLength - at, 4 * position + at);
     if (count === 0) throw new Error("the file of states is cut short");
     at += count;
@@ -15,7 +15,7 @@ export function readWords({ file }: SpillFile, words: Int32Array, position: numb
 
 /** @throws NodeJS.ErrnoException */
 export function writeWords({ file }: SpillFile, words: Int32Array, position: number): void {
-  for (let at = 0; at < words.byteLength; )
+  for (let at = 0; at < words.byteLength;)
     at += writeSync(file, words, at, words.byteLength - at, 4 * position + at);
 }
 

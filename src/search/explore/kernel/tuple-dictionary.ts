@@ -89,7 +89,7 @@ function placeOf({ width }: TupleDictionary): PlaceOf {
  */
 export function internTuple(store: TupleDictionary, tuple: Int32Array, makeRoom: () => boolean): number {
   const { width, entries, places, counts } = store;
-  for (let at = placeOf(store)(counts, tuple, 0); ; ) {
+  for (let at = placeOf(store)(counts, tuple, 0); ;) {
     const found = Atomics.load(places, at);
     if (found > 0) {
       if (isAt(store, found, tuple)) return found;

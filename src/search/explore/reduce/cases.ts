@@ -52,7 +52,7 @@ export class SymmetryTestCache {
 
   /** Whether a state, or a step, is a new case.  @param tree any number that tells the cases of one subject from others */
   isNew(tree: number, before: Int32Array, after?: Int32Array): boolean {
-    for (let fields = this.#byId[0]!; ; ) {
+    for (let fields = this.#byId[0]!; ;) {
       const first = hashOf(seedOf(tree, fields), fields, before, 0);
       const hash = after === undefined ? first : hashOf(first, fields, after, 0);
       const at = placeOf(hash);
@@ -68,7 +68,7 @@ export class SymmetryTestCache {
     const table = this.#table;
     const needed = this.#having(accessed);
     for (let from = 0; from < count * length; from += length) {
-      for (let fields: Fields | undefined = this.#byId[0]!; fields !== undefined; ) {
+      for (let fields: Fields | undefined = this.#byId[0]!; fields !== undefined;) {
         let hash = seedOf(tree, fields);
         for (let state = from; state < from + length; state += this.#words)
           hash = hashOf(hash, fields, all, state);

@@ -246,7 +246,7 @@ export class StubbornSteps {
     done.fill(0);
     if (isInMoveSet(this.#ineligible, seed)) return false;
     addToMoveSet(set, seed);
-    for (let isOpen = true; isOpen; ) {
+    for (let isOpen = true; isOpen;) {
       isOpen = false;
       for (let i = 0; i < set.length; i++) {
         for (let open = set[i]! & ~done[i]!; open !== 0; open = set[i]! & ~done[i]!) {

@@ -1,9 +1,9 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { model } from "../../../modelling/model/model.ts";
 import { system } from "../../../modelling/model/vocabulary.ts";
 import { array, flag, majority, node, option, range, record } from "../../../modelling/schema/schema.ts";
+import { randomsOfRuns } from "../../simulate/randoms.ts";
 import { explore } from "../explore.ts";
 import { observeStepIndependence } from "../order.ts";
 import { ShortestPathBuilder } from "../paths/find-paths.ts";
@@ -17,9 +17,8 @@ interface Quorums {
 
 /** A coin that comes up true in so many tosses of ten. The same seed gives the same tosses. */
 function coin(seed: number, tenths: number): () => boolean {
-  const digits = fc.sample(fc.noBias(fc.nat(9)), { seed, numRuns: 101 });
-  let tosses = 0;
-  return () => digits[tosses++ % digits.length]! < tenths;
+  const random = randomsOfRuns(seed).next().value;
+  return () => random.nextInt(0, 9) < tenths;
 }
 
 describe("the run ends with an error of the model", () => {
@@ -128,9 +127,9 @@ describe("the run ends with an error of the model", () => {
     expect(run(shy).fault?.message).toBe("action shy did something else when it was run again");
   });
 
-  test("if an action is enabled by chance, even in the smallest model", () => {
+  test("if an action is enabled by chance, even in the smallest model", async () => {
     for (let seed = 0; seed < 20; seed++) {
-      const toss = coin(seed, 5);
+      const toss = await coin(seed, 5);
       const tossed = counters(({ action }) => ({
         actions: {
           toss: action({}, (s) => {

@@ -1,6 +1,6 @@
 import { closeSync, existsSync, openSync } from "node:fs";
 import { devNull } from "node:os";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
@@ -15,7 +15,7 @@ import { copyOf, fan, ledger, resumeFrom, Subject, unfolded, words } from "./fix
 import { statesIn } from "./fixtures/searched-states.ts";
 
 describe("a search on disk", () => {
-  test("sees the states of a plain search once each, and finds what a search in memory finds", () => {
+  test("sees the states of a plain search once each, and finds what a search in memory finds", async () => {
     const file = diskHolding(1);
     const agrees = fc.property(modelPlans, fc.integer({ min: 1, max: 12 }), (plan, maxHeld) => {
       const instance = instantiate(planned(plan));
@@ -25,7 +25,7 @@ describe("a search on disk", () => {
       expect(statesIn(instance, memory).sort()).toEqual(plain.sort());
       expect(explore(instance, options)).toMatchObject(found);
     });
-    fc.assert(agrees, { numRuns: 40 });
+    await fc.assert(agrees, { numRuns: 40 });
   });
 
   test.each(

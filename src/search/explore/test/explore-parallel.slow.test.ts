@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { loadModel } from "../../../modelling/model/load.ts";
@@ -96,7 +96,7 @@ describe("any number of workers", () => {
   });
 
   test("gives the same results on random models", async () => {
-    const plans = fc.sample(modelPlans, { numRuns: 2, seed: 14 });
+    const plans = await fc.sample(modelPlans, { numRuns: 2, seed: 14 });
     for (const argument of plans) {
       const reference = { module: moduleOf("./models.js"), export: "planned", argument };
       const { ending, states } = await agreedAnswer(reference);

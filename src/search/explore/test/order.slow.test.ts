@@ -9,8 +9,8 @@ import { observeStepIndependence } from "../order.ts";
 import { compare, compareOnRandomModels } from "./fixtures/order.ts";
 
 describe("a search reduced by partial order", () => {
-  test("gives the full search's verdicts on many random models, often with fewer states", () => {
-    const smaller = compareOnRandomModels(scaled(34));
+  test("gives the full search's verdicts on many random models, often with fewer states", async () => {
+    const smaller = await compareOnRandomModels(scaled(34));
     // A few models may have none that can be smaller.
     if (isLong) expect(smaller).toBeGreaterThanOrEqual(4);
   });

@@ -27,8 +27,8 @@ function reduced(made: ReturnType<Model["system"]>): Exploration {
 }
 
 describe("a search reduced by partial order", () => {
-  test("gives the full search's verdicts on random models, alone and with symmetry", () => {
-    compareOnRandomModels(1);
+  test("gives the full search's verdicts on random models, alone and with symmetry", async () => {
+    await compareOnRandomModels(1);
   });
 
   test.for(["field", "row"])(
@@ -160,7 +160,7 @@ describe("a search reduced by partial order", () => {
               s.rows[from]!.next = to;
             }),
             walk: action({ at: place }, (s, { at }) => {
-              for (let i = at; i !== 0; ) i = s.rows[i]!.next;
+              for (let i = at; i !== 0;) i = s.rows[i]!.next;
               s.sent.done.send({ at });
             }),
           },

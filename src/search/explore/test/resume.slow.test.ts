@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { isLong, sampleOf, scaled } from "../../../test/fixtures/tiers.ts";
 import type { SearchSnapshot } from "../checkpoints/snapshot.ts";
@@ -80,10 +80,13 @@ describe("a search that is stopped and resumed", () => {
   );
 
   test("gives the result of an uninterrupted search on random models", async () => {
-    const plans = fc.sample(fc.tuple(modelPlans, fc.array(fc.nat(60), { minLength: 1, maxLength: 3 })), {
-      numRuns: scaled(4),
-      seed: 5,
-    });
+    const plans = await fc.sample(
+      fc.tuple(modelPlans, fc.array(fc.nat(60), { minLength: 1, maxLength: 3 })),
+      {
+        numRuns: scaled(4),
+        seed: 5,
+      },
+    );
     for (const [argument, cuts] of plans) {
       const subject = new Subject({ module: moduleOf("./models.js"), export: "planned", argument });
       expect(await subject.answerWithCuts(cuts)).toEqual(await subject.answer());

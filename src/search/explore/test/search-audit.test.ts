@@ -16,6 +16,15 @@ test("A misspelt field is found in an action that one state in 90,000 enables", 
   expect(run(rare).fault).toMatchObject({ message: expect.stringContaining("z is not a field"), depth: 334 });
 });
 
+test.each([
+  ["Date.now", () => Date.now()],
+  ["Temporal.Now.instant", () => Temporal.Now.instant()],
+  ["Temporal.Now.plainDateISO", () => Temporal.Now.plainDateISO()],
+])("An action that calls %s is an error of the model", (name, readClock) => {
+  const timed = counters(({ action }) => ({ actions: { stamp: action({}, () => void readClock()) } }));
+  expect(run(timed).fault?.message).toContain(`${name}() reads a clock`);
+});
+
 test.each([0, 1, 2, 3, 7, 8, 100, 1025])("The audit visits each of %i blocks once", (count) => {
   expect([...bisectionOrderIndices(count)].sort((a, b) => a - b)).toEqual([...new Array(count).keys()]);
 });

@@ -141,9 +141,9 @@ export class WorkerGroup {
 
   async #startOne(task: WorkerTask): Promise<SearchReport> {
     this.#started++;
-    const report: SearchReport = await this.#threads.pool.run(task, {
-      transferList: [task.port, task.router?.port].filter((port) => port !== undefined),
-    });
+    const ports = [task.port, task.router?.port].filter((port) => port !== undefined);
+    // Piscina passes on a list, but its declarations take their type from the other overload of `postMessage`.
+    const report: SearchReport = await this.#threads.pool.run(task, { transferList: ports as never });
     this.#finished++;
     return report;
   }

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { type Model, model, type Parts, type Vocabulary } from "../../../modelling/model/model.ts";
@@ -27,7 +27,7 @@ const run = (instance: Instance, options: Partial<SimulationOptions> = {}) =>
 describe("a simulation of any model", () => {
   test("finds only what a full search finds, never in fewer steps, by a trace that replays", async () => {
     const sometimes = { violated: 0, witnessed: 0 };
-    const property = fc.asyncProperty(modelPlans, fc.nat(), async (plan, seed) => {
+    const property = fc.property(modelPlans, fc.nat(), async (plan, seed) => {
       const instance = instantiate(planned(plan));
       for (const properties of [["good"], ["bad"], ["left"], ["follows"], ["ends"]]) {
         const { violation, witnesses, fault } = await run(instance, { properties, seed, to: 8, steps: 12 });

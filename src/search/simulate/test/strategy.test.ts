@@ -1,6 +1,6 @@
-import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../test/fixtures/tiers.ts";
+import { randomsOfRuns } from "../randoms.ts";
 import { type CandidateSteps, STRATEGIES, type StrategyName, stepChooser } from "../strategy.ts";
 
 const FAULT = 9;
@@ -16,34 +16,12 @@ function offer(steps: readonly { readonly agent: number; readonly action: number
   };
 }
 
-/** What a strategy chooses turn by turn in a walk where the offer is always the same. */
-class Choices extends fc.Arbitrary<number[]> {
-  readonly #name: StrategyName;
-  readonly #offer: CandidateSteps;
-
-  constructor(name: StrategyName, offered: CandidateSteps) {
-    super();
-    this.#name = name;
-    this.#offer = offered;
-  }
-
-  override generate(random: fc.Random): fc.Value<number[]> {
-    const choose = stepChooser(this.#name, random, { steps: TURNS, agents: 4, hasFaults: true });
-    const chosen = Array.from({ length: TURNS }, (_, turn) => choose(this.#offer, turn));
-    return new fc.Value(chosen, undefined);
-  }
-
-  override canShrinkWithoutContext(_value: unknown): _value is number[] {
-    return false;
-  }
-
-  override shrink(): fc.Stream<fc.Value<number[]>> {
-    return fc.Stream.nil();
-  }
-}
-
+/** What a strategy chooses turn by turn in walks where the offer is always the same. */
 const walks = (name: StrategyName, offered: CandidateSteps): number[][] =>
-  fc.sample(new Choices(name, offered), { numRuns: scaled(15), seed: 1 });
+  Array.from(randomsOfRuns(1).take(scaled(15)), (random) => {
+    const choose = stepChooser(name, random, { steps: TURNS, agents: 4, hasFaults: true });
+    return Array.from({ length: TURNS }, (_, turn) => choose(offered, turn));
+  });
 
 /** The part of all choices that is `choice`. */
 const part = (chosen: readonly number[][], choice: number): number =>

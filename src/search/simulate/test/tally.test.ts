@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
@@ -12,11 +12,11 @@ const RUNS = 60;
 test("ranges of runs add up to one simulation, in any order and however often they repeat", async () => {
   const sometimes = { failed: 0, passed: 0 };
   const lengths = fc.array(fc.integer({ min: 1, max: 20 }), { minLength: RUNS, maxLength: RUNS });
-  const property = fc.asyncProperty(
+  const property = fc.property(
     modelPlans,
     fc.nat(),
     lengths,
-    fc.infiniteStream(fc.nat()),
+    fc.iterator(fc.nat(), { minLength: Number.POSITIVE_INFINITY }),
     async (plan, seed, sizes, order) => {
       const instance = instantiate(planned(plan));
       const options = {
@@ -34,7 +34,7 @@ test("ranges of runs add up to one simulation, in any order and however often th
         from = stretch.to;
       }
       const tally = new RunRangeTally(0, instance.transitions.length);
-      const done = [...reports, ...reports].map((report) => ({ report, turn: order.next().value }));
+      const done = [...reports, ...reports].map((report) => ({ report, turn: order.next().value! }));
       for (const { report } of done.sort((a, b) => a.turn - b.turn)) tally.add(report);
       const { failing, witnesses, ...figures } = tally.finish();
       const { runs, taken, longest, fired, events, violation } = whole;

@@ -109,7 +109,7 @@ export class EdnReader {
       isEmpty = false;
       const code = cursor.text.charCodeAt(cursor.at);
       if (code === OPEN_SQUARE || code === OPEN_ROUND) {
-        for (const opened = this.#enter(); this.#hasMore(opened); ) records.push(this.#record());
+        for (const opened = this.#enter(); this.#hasMore(opened);) records.push(this.#record());
       } else records.push(this.#record());
     }
     return { records, isEmpty };
@@ -217,7 +217,7 @@ export class EdnReader {
 
   #list(): Value[] {
     const items: Value[] = [];
-    for (const opened = this.#enter(); this.#hasMore(opened); ) items.push(this.value());
+    for (const opened = this.#enter(); this.#hasMore(opened);) items.push(this.value());
     return items;
   }
 
@@ -251,7 +251,7 @@ export class EdnReader {
 
   #map(): Value {
     const fields: Record<string, Value> = {};
-    for (const opened = this.#enter(); this.#hasMore(opened); ) {
+    for (const opened = this.#enter(); this.#hasMore(opened);) {
       const { at } = this.#cursor;
       const name = this.#key(opened);
       if (!addFieldIfAbsent(fields, name, this.value()))

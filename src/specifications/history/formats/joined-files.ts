@@ -20,7 +20,7 @@ export function joinHistoryFiles(files: readonly HistoryRecordFile[], areApart =
   for (const { cursor } of files) starts.push(starts.at(-1)! + cursor.text.length + 1);
   const indexAt = (at: number): number => {
     let low = 0;
-    for (let high = files.length - 1; low < high; ) {
+    for (let high = files.length - 1; low < high;) {
       const middle = (low + high + 1) >>> 1;
       if (starts[middle]! <= at) low = middle;
       else high = middle - 1;

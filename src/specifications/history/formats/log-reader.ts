@@ -26,7 +26,7 @@ function eventsIn(cursor: TextCursor, reader: EdnReader): HistoryFileRecord[] {
   const { text } = cursor;
   const records: HistoryFileRecord[] = [];
   let hasOnlyEvents = true;
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const newline = text.indexOf("\n", start);
     const end = newline < 0 ? text.length : newline;
     const found = event.exec(text.slice(start, Math.min(end, start + LONGEST_HEAD)));

@@ -118,7 +118,7 @@ function shortestBadPrefix(
   let good = returns.findLastIndex((position) => position < furthest);
   let bad = returns.length - 1;
   let isShortest = true;
-  for (let stride = 1; good + 1 < bad; ) {
+  for (let stride = 1; good + 1 < bad;) {
     const candidate = good + Math.min(stride, (bad - good) >>> 1);
     const outcome = searchPrefix(prefixOf(history, part, returns[candidate]!).operations);
     if (outcome.kind === "none") {

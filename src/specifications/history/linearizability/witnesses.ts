@@ -57,7 +57,7 @@ export class ReadCallsByValueIndex {
 
   #firstFrom(list: readonly number[], position: number): number {
     let low = 0;
-    for (let high = list.length; low < high; ) {
+    for (let high = list.length; low < high;) {
       const middle = (low + high) >>> 1;
       if (this.#returnOf(list[middle]!) < position) low = middle + 1;
       else high = middle;

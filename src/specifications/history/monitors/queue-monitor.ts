@@ -56,7 +56,7 @@ function inLine(stays: readonly ItemLifetime[]): ItemLifetime[] | undefined {
   const line = new Set<ItemLifetime>();
   const sides = [new Side(stays, "entry", line), new Side(stays, "exit", line)];
   const halfReady = new Set<ItemLifetime>();
-  for (let before = -1; before < line.size; ) {
+  for (let before = -1; before < line.size;) {
     before = line.size;
     for (const side of sides)
       for (const stay of side.ready()) (halfReady.has(stay) ? line : halfReady).add(stay);

@@ -2,13 +2,7 @@
 
 /** An argument or a result as a history records it: what JSON can say, and integers of any size. */
 export type Value =
-  | null
-  | boolean
-  | number
-  | bigint
-  | string
-  | readonly Value[]
-  | { readonly [field: string]: Value };
+  null | boolean | number | bigint | string | readonly Value[] | { readonly [field: string]: Value };
 
 /** The text that equal values share and different ones do not; fields are sorted by name. Reads like JSON. */
 export function canonicalText(value: Value): string {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { AdoR, Round } from "../../ado/ado-r.ts";
 import type { AdoView, Answered } from "../ado-view.ts";
@@ -108,7 +108,7 @@ describe("a view", () => {
     expect(specification.tree!(wrong).caches).toEqual([]);
   });
 
-  test("gives a reason and no exception, whatever its positions are", () => {
+  test("gives a reason and no exception, whatever its positions are", async () => {
     const small = fc.integer({ min: -1, max: 3 });
     const position = fc.record({ round: small, index: small });
     const rest = fc.record({ parent: position, methods: fc.subarray(["a", "b"]), committed: small });
@@ -118,7 +118,7 @@ describe("a view", () => {
         .map((all) => all.map((one, i) => ({ round: i + 1, owner: 0, ...one }))),
       answers: fc.array(fc.record({ at: position, result: fc.constant("a") }), { maxLength: 1 }),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(view, view, position, (before, after, at) => {
         for (const one of [specification, keepsCommitsSpecification(specification)]) {
           one.initial(after);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { majorityOf } from "../members.ts";
 import { asObservation } from "../observation.ts";
@@ -29,7 +29,7 @@ function observeDirectly(before: Observed, shown: readonly unknown[]): Observed 
   return checkCommitQuorum(advanceObserver(before, sight, { ...rules, isHeldByAll }), seen, rules.quorum);
 }
 
-test("the observer that remembers its results agrees with the one that does not, on random runs", () => {
+test("the observer that remembers its results agrees with the one that does not, on random runs", async () => {
   const observer = new MemoizingObserver(rules);
   const property = fc.property(fc.array(step, { maxLength: 6 }), (steps) => {
     const shown = new Array<unknown>(NODES).fill({ term: 0 });
@@ -42,5 +42,5 @@ test("the observer that remembers its results agrees with the one that does not,
       before = after;
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 1000 });
+  await fc.assert(property, { seed: 1, numRuns: 1000 });
 });

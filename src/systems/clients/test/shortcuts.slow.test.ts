@@ -1,6 +1,6 @@
 /** The shortcuts of a search of clients lose no state that a property can see, and add none. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { explore } from "../../../search/explore/explore.ts";
@@ -59,7 +59,7 @@ const anyBudgets = fc.subarray(["fails", "lost", "late", "crash", "slow"], { max
 );
 
 test("a search sees what a plain one sees that replays everything, on random clients", async () => {
-  const cases = fc.sample(fc.tuple(anyOperation, anyOperation, anyBudgets), {
+  const cases = await fc.sample(fc.tuple(anyOperation, anyOperation, anyBudgets), {
     numRuns: scaled(25),
     seed: TEST_SEED,
   });
@@ -77,8 +77,8 @@ test("a search sees what a plain one sees that replays everything, on random cli
   expect(compared).toBeGreaterThan(cases.length / 2);
 });
 
-test("closing loops changes nothing that a property sees, on random clients with bounded loops", () => {
-  const bodies = fc.sample(anyLoopingOperation, { numRuns: scaled(25), seed: TEST_SEED });
+test("closing loops changes nothing that a property sees, on random clients with bounded loops", async () => {
+  const bodies = await fc.sample(anyLoopingOperation, { numRuns: scaled(25), seed: TEST_SEED });
   const withOther = [...bodies, "await store.add(); await store.countDown();"];
   const [closing, plain] = [searcherOf(withOther, true), searcherOf(withOther, false)];
   let smaller = 0;

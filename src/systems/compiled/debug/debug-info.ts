@@ -212,7 +212,7 @@ function rangesOf(
   if (at === undefined) return [];
   const found: [number, number][] = [];
   const reader = new ByteReader(ranges, Number(at));
-  for (let base = unitLow; ; ) {
+  for (let base = unitLow; ;) {
     const [from, to] = [reader.u32(), reader.u32()];
     if (from === 0 && to === 0) return found;
     if (from === 0xffffffff) base = to;

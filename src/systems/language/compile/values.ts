@@ -99,7 +99,7 @@ function partsOf(value: Exclude<Value, number | boolean | string | null>): reado
 /** The position of the first entry whose key is not less than `key`. */
 function positionOf({ entries }: MapValue, key: Value): number {
   let low = 0;
-  for (let high = entries.length; low < high; ) {
+  for (let high = entries.length; low < high;) {
     const middle = (low + high) >>> 1;
     if (compareValues(entries[middle]![0], key) < 0) low = middle + 1;
     else high = middle;

@@ -22,16 +22,7 @@ import { runtimeErrorText, type TheoremClient } from "./client.ts";
 
 /** The kind of a step. Each kind belongs to an action or a fault of the model. */
 export type StepOrFaultKind =
-  | "call"
-  | "pull"
-  | "pullFails"
-  | "invoke"
-  | "push"
-  | "pushFails"
-  | "lost"
-  | "fails"
-  | "late"
-  | "arrive";
+  "call" | "pull" | "pullFails" | "invoke" | "push" | "pushFails" | "lost" | "fails" | "late" | "arrive";
 
 /** One possible answer of an operation, or the error that it runs into. */
 export type OperationAnswer = {

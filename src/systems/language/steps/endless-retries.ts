@@ -92,7 +92,7 @@ function grows(
   { clients, losses, attempts }: Schedule,
 ): boolean {
   const seen = new Set<string>();
-  for (let scene = from; seen.size < ROUNDS; ) {
+  for (let scene = from; seen.size < ROUNDS;) {
     const key = dryRunStateKey(scene);
     if (seen.has(key)) return false;
     seen.add(key);

@@ -143,7 +143,7 @@ export class ReturnReachabilitySearch {
     const stuckAlone = this.#stuckAlone[client]!;
     const seen = new Set([start.key]);
     const waiting = [start];
-    for (let first = 0; first < waiting.length; ) {
+    for (let first = 0; first < waiting.length;) {
       throwIfAbandoned();
       const visit = isDepthFirst ? waiting.pop()! : waiting[first++]!;
       if (answers.get(visit.key) === true || this.#hasReturned(client, start, visit)) {

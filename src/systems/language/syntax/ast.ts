@@ -209,20 +209,7 @@ export type Statement =
 export type CallRetrySuffix = "" | "?" | "+" | "!" | "!!";
 
 export type BinaryOperator =
-  | "==>"
-  | "||"
-  | "&&"
-  | "=="
-  | "!="
-  | "<"
-  | "<="
-  | ">"
-  | ">="
-  | "+"
-  | "-"
-  | "*"
-  | "/"
-  | "%";
+  "==>" | "||" | "&&" | "==" | "!=" | "<" | "<=" | ">" | ">=" | "+" | "-" | "*" | "/" | "%";
 
 export type Expression =
   | { readonly kind: "integer"; readonly value: number; readonly span: Span }

@@ -18,8 +18,8 @@ it.each(
   ),
 )(
   "theorems get the same verdicts as with full ADO trees and histories, on random programs %s",
-  (_, kind, count, maxStates) => {
-    const seen = agreeOn(scaled(count), maxStates, kind, SEED);
+  async (_, kind, count, maxStates) => {
+    const seen = await agreeOn(scaled(count), maxStates, kind, SEED);
     for (const kind of ["implements", "always", "never", "sometimes", "returns"]) {
       expect(seen[`${kind} holds`]).toBeGreaterThan(0);
       expect(seen[`${kind} violated`]).toBeGreaterThan(0);
@@ -27,8 +27,8 @@ it.each(
   },
 );
 
-it("theorems get the same verdicts as with full ADO trees and histories, on programs that abort", () => {
-  const seen = agreeOn(scaled(50), MAX_STATES, abortingProgram, SEED);
+it("theorems get the same verdicts as with full ADO trees and histories, on programs that abort", async () => {
+  const seen = await agreeOn(scaled(50), MAX_STATES, abortingProgram, SEED);
   expect(seen["implements holds"]).toBeGreaterThan(0);
   expect(seen["implements violated"]).toBeGreaterThan(0);
 });

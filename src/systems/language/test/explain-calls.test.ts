@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { overOf } from "../../../../models/catalog.ts";
 import { check } from "../../../app/embed/check.ts";
@@ -38,12 +38,12 @@ describe("calls of a program that are not linearizable", () => {
     expect(explanationOf(register("r.set(x)!; abort;"))![0]).toMatch(/^c1's get returned 2; expected 0\. /);
   });
 
-  test("always have an explanation", () => {
+  test("always have an explanation", async () => {
     const hasExplanation = fc.property(abortingProgram, (source) => {
       const { property } = documentsOf(modelOf(source)).get("linearizable") ?? {};
       if (property !== undefined) expect(property.explanation).toHaveLength(2);
     });
-    fc.assert(hasExplanation, { numRuns: 15 });
+    await fc.assert(hasExplanation, { numRuns: 15 });
   });
 });
 

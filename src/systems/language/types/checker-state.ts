@@ -122,7 +122,7 @@ export class TypeCheckerState {
 
   /** Settles all questions; those that nothing more is learnt about, as they see fit. */
   settle(): void {
-    for (let isLast = false; this.#postponed.length > 0; ) {
+    for (let isLast = false; this.#postponed.length > 0;) {
       const waiting = this.#postponed.splice(0);
       const left = waiting.filter((question) => !question(isLast));
       this.#postponed.push(...(isLast ? [] : left));

@@ -13,7 +13,7 @@ export function namesThatMayFail(dapp: DappDeclaration): Set<string> {
   const byName = new Map(dapp.procedures.map((procedure) => [procedure.name.text, procedure]));
   // Forth and back, since FAIL goes from procedure to procedure along the calls, whichever stands first.
   const order = [...dapp.procedures, ...dapp.procedures.toReversed()];
-  for (let size = -1; size !== failing.size; ) {
+  for (let size = -1; size !== failing.size;) {
     size = failing.size;
     for (const procedure of order) addFailing(dapp, byName, procedure, failing);
   }

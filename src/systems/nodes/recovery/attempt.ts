@@ -68,7 +68,7 @@ export class RecoveryAttempt extends FaultFreeRun {
     const inTurn = [...cluster.up.filter((at) => at >= first), ...cluster.up.filter((at) => at < first)];
     if (this.lacksQuorum()) return true;
     this.opening.push(...cluster.settle());
-    for (let timeout = 0; timeout < timeouts.length && !this.isFinal; ) {
+    for (let timeout = 0; timeout < timeouts.length && !this.isFinal;) {
       this.rounds.push([]);
       cluster.led.clear();
       this.stillJoint = undefined;

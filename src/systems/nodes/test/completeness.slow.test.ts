@@ -1,6 +1,6 @@
 /** The shortcuts of a search lose no run that the manual promises. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { scaled } from "../../../test/fixtures/tiers.ts";
@@ -62,7 +62,7 @@ const anyRules: fc.Arbitrary<Rules> = fc
 
 const textOf = (nodes: readonly { got: string[] }[]): string => nodes.map(({ got }) => got).join("; ");
 
-test("a search reaches all that a cluster without shortcuts reaches, on random nodes", () => {
+test("a search reaches all that a cluster without shortcuts reaches, on random nodes", async () => {
   let compared = 0;
   const law = fc.property(anyNode, anyRules, (node, rules) => {
     const reachable = [...new ReferenceCluster(node, rules).reachable(MAX_STATES)];
@@ -86,6 +86,6 @@ test("a search reaches all that a cluster without shortcuts reaches, on random n
     expect(reachable.map(textOf).filter((text) => !found.has(text))).toEqual([]);
     compared += found.size;
   });
-  fc.assert(law, { numRuns: scaled(30), endOnFailure: true });
+  await fc.assert(law, { numRuns: scaled(30), endOnFailure: true });
   expect(compared).toBeGreaterThan(0);
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { type Instance, instantiate, packState } from "../../../modelling/model/instance.ts";
@@ -12,7 +12,7 @@ const novelStepsOf = (instance: Instance) =>
 
 const plainOf = ({ root, address }: Instance, state: Int32Array): object => root.load(state, address);
 
-test("each step of a novelty search is a step of the model, from a state that it has reached", () => {
+test("each step of a novelty search is a step of the model, from a state that it has reached", async () => {
   const taken = new Set<string>();
   const property = fc.property(randomNodes, (model) => {
     const instance = instantiate(model);
@@ -26,7 +26,7 @@ test("each step of a novelty search is a step of the model, from a state that it
       if (reached.add(after.join()).size > 100) break;
     }
   });
-  fc.assert(property, { numRuns: 60, seed: 1 });
+  await fc.assert(property, { numRuns: 60, seed: 1 });
   expect([...taken]).toEqual(expect.arrayContaining(["receive", "crash", "duplicate", "lose", "resend"]));
 });
 

@@ -1,6 +1,6 @@
 /** Libraries that report as Paxos, from their harness to the verdict. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
 import { asObservation } from "../../../specifications/refine/observation.ts";
@@ -74,9 +74,9 @@ describe.each(["sequence", "slots"] as const)("Paxos with %s", (kind) => {
     expect(properties.find(({ name }) => name === property)?.why).toMatch(why);
   });
 
-  test("raises no false alarm in long runs with many ballots and equal values", () => {
+  test("raises no false alarm in long runs with many ballots and equal values", async () => {
     const choices = fc.array(fc.noBias(fc.nat(16 * 840 - 1)), { minLength: 80, maxLength: 80 });
-    const runs = fc.sample(choices, { numRuns: 400, seed: 1 }).map((one) => observerAfter(kind, one));
+    const runs = (await fc.sample(choices, { numRuns: 400, seed: 1 })).map((one) => observerAfter(kind, one));
     expect(runs.flatMap(({ wrong }) => Object.values(wrong))).toEqual([]);
     expect(
       runs.filter(({ rounds }) => rounds.filter(({ committed }) => committed >= 0).length > 1).length,

@@ -1,6 +1,6 @@
 /** The bounds `deviations`, `inputs` and `prepared` leave out runs, and add none. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { check } from "../../../app/embed/check.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
@@ -21,7 +21,7 @@ function nodesIn(model: Model, bounds: { readonly [name: string]: number }): Set
   return new Set(sights.map((sight) => JSON.stringify(JSON.parse(sight)[0].nodes)));
 }
 
-test("a restricted search reaches a subset of the states of a less restricted search, on random nodes", () => {
+test("a restricted search reaches a subset of the states of a less restricted search, on random nodes", async () => {
   let fewer = 0;
   const law = fc.property(randomNodes, (model) => {
     const [one, two, prepared, all] = [{ deviations: 1 }, { deviations: 2 }, { prepared: 1 }, {}].map(
@@ -35,11 +35,11 @@ test("a restricted search reaches a subset of the states of a less restricted se
       expect([...part].filter((nodes) => !whole.has(nodes))).toEqual([]);
     fewer += Number(Math.min(one!.size, prepared!.size) < all!.size);
   });
-  fc.assert(law, { numRuns: scaled(12), seed: 1 });
+  await fc.assert(law, { numRuns: scaled(12), seed: 1 });
   expect(fewer).toBeGreaterThan(0);
 });
 
-test("the bound `inputs` keeps exactly the states within that many inputs, on random nodes", () => {
+test("the bound `inputs` keeps exactly the states within that many inputs, on random nodes", async () => {
   let fewer = 0;
   const budgets = { tick: 2, request: 1 };
   const law = fc.property(randomNodes, fc.integer({ min: 1, max: 2 }), (model, inputs) => {
@@ -53,7 +53,7 @@ test("the bound `inputs` keeps exactly the states within that many inputs, on ra
     expect(sightsIn(limited, searchDropping(limited))).toEqual(new Set(within));
     fewer += Number(within.length < all.length);
   });
-  fc.assert(law, { numRuns: scaled(12), seed: 1 });
+  await fc.assert(law, { numRuns: scaled(12), seed: 1 });
   expect(fewer).toBeGreaterThan(0);
 });
 

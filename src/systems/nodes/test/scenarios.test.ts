@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { blackBoxOf } from "../../../modelling/model/generated-parts.ts";
 import { instantiate, packState } from "../../../modelling/model/instance.ts";
@@ -16,7 +16,7 @@ async function scenariosOf(model: Model, from: number, to: number) {
   return { instance, ...(await simulate(instance, { ...options, strategy: "scenarios" })) };
 }
 
-test("each step of a scenario is a step of the model, and leads to the same state", () => {
+test("each step of a scenario is a step of the model, and leads to the same state", async () => {
   let taken = 0;
   const property = fc.property(randomNodes, fc.nat(), (model, seed) => {
     const instance = instantiate(model);
@@ -35,7 +35,7 @@ test("each step of a scenario is a step of the model, and leads to the same stat
       taken++;
     }
   });
-  fc.assert(property, { numRuns: 60 });
+  await fc.assert(property, { numRuns: 60 });
   expect(taken).toBeGreaterThan(60);
 });
 

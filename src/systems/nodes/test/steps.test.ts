@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import type { Model } from "../../../modelling/model/model.ts";
@@ -35,7 +35,7 @@ test("steps on packed states match the model's actions, on a Raft that commits o
   expectSameSteps(smallRaft("sends-first", { symmetric: true, timers: { election: 1 } }));
 });
 
-test("dropping ignored messages loses nothing but those messages, on random nodes", () => {
+test("dropping ignored messages loses nothing but those messages, on random nodes", async () => {
   const seen = { fewer: 0, repeated: 0 };
   const law = fc.property(randomNodes, (model) => {
     const [one, other] = [instantiate(model), instantiate(model)];
@@ -45,6 +45,6 @@ test("dropping ignored messages loses nothing but those messages, on random node
     seen.fewer += Number(dropping.states < whole.states);
     seen.repeated += Number(dropping.searches > 1);
   });
-  fc.assert(law, { numRuns: scaled(20), seed: 1 });
+  await fc.assert(law, { numRuns: scaled(20), seed: 1 });
   expect(Math.min(seen.fewer, seen.repeated)).toBeGreaterThan(0);
 });

@@ -22,7 +22,7 @@ export function callsReachableWithoutCrash(
     return given.kind === "timer" || isPendingInput(given) || sent.has(input);
   };
   const all = [...calls.all()];
-  for (let size = -1; size < found.size; ) {
+  for (let size = -1; size < found.size;) {
     size = found.size;
     for (const call of all) {
       if (found.has(call) || !isPossible(call)) continue;

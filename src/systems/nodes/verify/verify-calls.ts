@@ -232,7 +232,7 @@ function endlessAmong(
   all: readonly CachedNodeCall[],
   isAtHand: (input: number) => boolean,
 ): Set<CachedNodeCall> {
-  for (let calls = all; ; ) {
+  for (let calls = all; ;) {
     const sent = new Set(calls.flatMap(({ effects }) => effects));
     const [left, reached] = [
       new Set(calls.map(({ local }) => local)),

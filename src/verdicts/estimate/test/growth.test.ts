@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { type BoundsPoint, extrapolateGrowth } from "../growth.ts";
 
@@ -9,7 +9,7 @@ const below =
     point.join() === target.join() ? undefined : count(point);
 
 describe("an extrapolation", () => {
-  test("is exact for a product of geometric series", () => {
+  test("is exact for a product of geometric series", async () => {
     const ratios = fc.array(fc.double({ min: 1.5, max: 14, noNaN: true }), { minLength: 1, maxLength: 3 });
     const property = fc.property(ratios, fc.integer({ min: 2, max: 4 }), (ratio, size) => {
       const target = ratio.map(() => size);
@@ -18,7 +18,7 @@ describe("an extrapolation", () => {
       const found = extrapolateGrowth(target, below(target, count))!;
       expect(found / count(target)).toBeCloseTo(1, 6);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test("follows a ratio that changes", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type Instance, instantiate } from "../../../modelling/model/instance.ts";
 import { enabledSteps, initialStates, isSameState, type PlainStep } from "../../../modelling/model/plain.ts";
@@ -74,7 +74,7 @@ test("a call stays in two parts if another pre-empts it in between", () => {
   expect(rows).toEqual(["1–3 p(): x.set(1)", "4–7 q(): x.set(2)", "8–8 x.push()"]);
 });
 
-test("regrouping a random run's steps by call gives a valid run with the same length and last state", () => {
+test("regrouping a random run's steps by call gives a valid run with the same length and last state", async () => {
   let reordered = 0;
   const source = fc
     .oneof(formedProgram, program)
@@ -97,7 +97,7 @@ test("regrouping a random run's steps by call gives a valid run with the same le
       if (gathered.steps.some(({ label }, i) => label.text !== path.steps[i]!.label.text)) reordered++;
     },
   );
-  fc.assert(property, { numRuns: 30, seed: 3 });
+  await fc.assert(property, { numRuns: 30, seed: 3 });
   expect(reordered).toBeGreaterThan(3);
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import { plainDraftOf } from "../../../modelling/model/plain.ts";
@@ -20,7 +20,7 @@ import { scaled } from "../../../test/fixtures/tiers.ts";
 import { readTrackingDraft } from "../watched-draft.ts";
 
 describe("a watched draft", () => {
-  test.each(kindsOfStates)("%s behaves like the draft that it watches", (_, states) => {
+  test.each(kindsOfStates)("%s behaves like the draft that it watches", async (_, states) => {
     const stateAndOperations = states.chain((state) =>
       fc.tuple(fc.constant(state), fc.array(state.operation, { minLength: 1, maxLength: 10 })),
     );
@@ -37,7 +37,7 @@ describe("a watched draft", () => {
         expect(watched).toEqual(plain);
       }
     });
-    fc.assert(property, { numRuns: scaled(15) });
+    await fc.assert(property, { numRuns: scaled(15) });
   });
 
   test("reports each field that is read with its printed value, and each element that is looked up", () => {

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { SearchSnapshot } from "../../../../search/explore/checkpoints/snapshot.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
@@ -98,6 +98,6 @@ describe("a checkpoint", () => {
         expect(() => new CheckpointReader(path).fill([new Int32Array(2)])).toThrow(UsageError);
       },
     );
-    fc.assert(isRefused, { numRuns: scaled(50) });
+    await fc.assert(isRefused, { numRuns: scaled(50) });
   });
 });

@@ -2,7 +2,7 @@ import { once } from "node:events";
 import { lstatSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { Worker } from "node:worker_threads";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { KnownViolation } from "../../../../verdicts/gate/known-violations.ts";
 import { violationId } from "../../../../verdicts/triage/signature.ts";
@@ -132,7 +132,7 @@ test("a damaged file of known violations is read or refused, and never crashes t
   const text = textOf(a, b);
   const path = fileWith("");
   const insertions = fc.constantFrom("", "null", "[]", "7", '"', "\n<<<<<<<\n", "\n=======\n", "\n>>>>>>>\n");
-  const law = fc.asyncProperty(fc.nat(text.length), fc.nat(20), insertions, async (at, length, inserted) => {
+  const law = fc.property(fc.nat(text.length), fc.nat(20), insertions, async (at, length, inserted) => {
     writeFileSync(path, text.slice(0, at) + inserted + text.slice(at + length));
     await open(path, true).catch((error) => expect(error).toBeInstanceOf(UsageError));
   });

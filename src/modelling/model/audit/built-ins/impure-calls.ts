@@ -47,6 +47,7 @@ export function impureGlobalPatches(): FunctionPatch[] {
   return [
     ...patchesCapturedByLibraries(),
     [globalThis, "Date", (original) => new Proxy(original, date)],
+    ...temporalPatches(),
     refusing(performance, "performance.", "now", CLOCK),
     refusing(process.hrtime, "process.hrtime.", "bigint", CLOCK),
     ...["hrtime", "uptime"].map((name) => refusing(process, "process.", name, CLOCK)),
@@ -54,6 +55,14 @@ export function impureGlobalPatches(): FunctionPatch[] {
       refusing(globalThis, "", name, LATER),
     ),
   ];
+}
+
+function temporalPatches(): FunctionPatch[] {
+  // Some builds of Node lack it.
+  if (!("Temporal" in globalThis)) return [];
+  return ["instant", "zonedDateTimeISO", "plainDateTimeISO", "plainDateISO", "plainTimeISO"].map((name) =>
+    refusing(Temporal.Now, "Temporal.Now.", name, CLOCK),
+  );
 }
 
 export function impureExportPatches(): FunctionPatch[] {

@@ -35,6 +35,8 @@ export function strictCollectionView(
   }
   const get = (_: object, name: string | symbol): unknown => {
     if (name === Symbol.iterator) return iterate;
+    // Node's deep comparisons ask for this in place of the prototype.
+    if (name === "constructor") refuse();
     const value: unknown = draft[name as never];
     if (typeof value !== "function" || typeof name === "symbol") return values.of(value);
     const method = values.method(draft, value as AnyMethod, WRITING.has(name) ? path : undefined);

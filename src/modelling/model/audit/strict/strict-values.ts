@@ -32,7 +32,7 @@ function viewsOf(root: AnySchemaType): Views {
   const names = typesIn(root).flatMap((type) =>
     type instanceof RecordValueType && type.tag !== undefined ? type.fields.map(([name]) => name) : [],
   );
-  const views = { views: new WeakMap(), ofMessages: new Set(names) };
+  const views = { views: new WeakMap<object, object>(), ofMessages: new Set(names) };
   viewsByRoot.set(root, views);
   return views;
 }

@@ -5,7 +5,7 @@ import { expectNoted } from "../fixtures/views.ts";
 
 test.each(kindsOfStates)(
   "a recording view marks every bit that its reads depend on, in many states %s",
-  (_, states) => {
-    expectNoted(states, scaled(75));
+  async (_, states) => {
+    await expectNoted(states, scaled(75));
   },
 );

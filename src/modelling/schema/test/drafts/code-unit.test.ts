@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { range, record } from "../../schema.ts";
 import { outcome } from "../fixtures/operations.ts";
@@ -9,7 +9,7 @@ import { expectNoted, scenesOf } from "../fixtures/views.ts";
 const scenes = scenesOf(states);
 
 describe("a recording view", () => {
-  test("returns the same values as the draft that an action gets", () => {
+  test("returns the same values as the draft that an action gets", async () => {
     const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
       const packed = new Packed(type);
       packed.value = value;
@@ -19,14 +19,14 @@ describe("a recording view", () => {
         expect(outcome(question, view)).toEqual(outcome(question, body));
       }
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test.each(kindsOfStates)("marks every bit that its reads depend on, in states %s", (_, states) => {
-    expectNoted(states, 5);
+  test.each(kindsOfStates)("marks every bit that its reads depend on, in states %s", async (_, states) => {
+    await expectNoted(states, 5);
   });
 
-  test("refuses to be written to", () => {
+  test("refuses to be written to", async () => {
     const property = fc.property(scenes, ([{ type }, value, _, operations]) => {
       const packed = new Packed(type);
       packed.value = value;
@@ -37,7 +37,7 @@ describe("a recording view", () => {
       }
       expect(packed.words).toEqual(before);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test("marks only the bits of the field that was read", () => {

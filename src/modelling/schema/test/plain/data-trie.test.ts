@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { DataTrie } from "../../plain/data-trie.ts";
 
@@ -11,14 +11,14 @@ const { data } = fc.letrec<{ data: unknown }>((tie) => ({
   ),
 }));
 
-test("two keys reach the same node of a trie exactly if they have the same JSON", () => {
+test("two keys reach the same node of a trie exactly if they have the same JSON", async () => {
   const property = fc.property(fc.array(data, { minLength: 50, maxLength: 50 }), (keys) => {
     const trie = new DataTrie<string>();
     const texts = keys.map((key) => JSON.stringify(key));
     for (const [i, key] of keys.entries()) trie.after(key).value = texts[i];
     expect(texts.map((text) => trie.after(JSON.parse(text)).value)).toEqual(texts);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test("a trie remembers nothing for a key that is no plain data", () => {

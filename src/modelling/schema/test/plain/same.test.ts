@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
 import { equal } from "../../equal.ts";
@@ -16,7 +16,7 @@ describe("isSame", () => {
   });
 });
 
-test("Values are the same data if they have the same JSON text once their fields are sorted", () => {
+test("Values are the same data if they have the same JSON text once their fields are sorted", async () => {
   const small = fc.letrec((tie) => ({
     value: fc.oneof(
       { maxDepth: 2 },
@@ -31,7 +31,7 @@ test("Values are the same data if they have the same JSON text once their fields
     expect(isSameJsonValue(a, JSON.parse(textOf(a)))).toBe(true);
     expect(isSameJsonValue({ toJSON: () => a }, JSON.parse(textOf(a)))).toBe(true);
   });
-  fc.assert(property, { numRuns: 500 });
+  await fc.assert(property, { numRuns: 500 });
 });
 
 test.for([isSameJsonValue, equal])(

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
 import { SharedListFactory, sharedListBacking, sharedPrefixLength } from "../../plain/shared-list.ts";

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { record } from "../../schema.ts";
 import { DictionaryFull, InternedType, SharedInternTable } from "../../types/interned.ts";
@@ -13,7 +13,7 @@ const character = fc
   .map((code) => String.fromCodePoint(code));
 
 describe("a dictionary", () => {
-  test("gives equal texts the same number, also across dictionaries that share a buffer", () => {
+  test("gives equal texts the same number, also across dictionaries that share a buffer", async () => {
     const property = fc.property(fc.array(fc.string({ unit: character })), (texts) => {
       const here = new SharedInternTable(64);
       const there = new SharedInternTable(64, here.buffer);
@@ -25,7 +25,7 @@ describe("a dictionary", () => {
       for (const [text, number] of numbers) expect(there.textOf(number)).toBe(text);
       expect(there.size).toBe(numbers.size);
     });
-    fc.assert(property, { numRuns: 6 });
+    await fc.assert(property, { numRuns: 6 });
   });
 });
 
@@ -58,7 +58,7 @@ describe("an interned field", () => {
     expect(numbers.map((number) => type.decode(number))).toEqual([0, 1, 2].map(log));
   });
 
-  test("gives back what was written, and equal values are equal states", () => {
+  test("gives back what was written, and equal values are equal states", async () => {
     const values = fc.array(fc.array(fc.tuple(fc.nat({ max: 3 }), fc.string({ maxLength: 3 }))));
     const property = fc.property(values, (written) => {
       const type = record({ log: logs() });
@@ -75,7 +75,7 @@ describe("an interned field", () => {
       }
       expect(new Set(seen.values()).size).toBe(seen.size);
     });
-    fc.assert(property, { numRuns: 6 });
+    await fc.assert(property, { numRuns: 6 });
   });
 
   test("freezes the object that is stored in it, so that nobody can change it later", () => {

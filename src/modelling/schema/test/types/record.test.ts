@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { flag, range, record, set, volatile } from "../../schema.ts";
 import { forget } from "../../types/record.ts";
@@ -33,7 +33,7 @@ describe("forgetting the volatile fields of a record", () => {
     }
   });
 
-  test("has the same effect on packed and on plain states", () => {
+  test("has the same effect on packed and on plain states", async () => {
     const lossy = states.filter(({ type }) => type.isVolatile);
     const stateAndValue = lossy.chain((state) => fc.tuple(fc.constant(state), state.value));
     const property = fc.property(stateAndValue, ([{ type }, value]) => {
@@ -42,7 +42,7 @@ describe("forgetting the volatile fields of a record", () => {
       forget(packed.draft() as object);
       expect(packed.value).toEqual(type.forgotten(value as never));
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import type { DraftOf } from "../../drafts/type.ts";
@@ -28,7 +28,7 @@ describe("match", () => {
   const votes = fc.uniqueArray(fc.record(fields), { maxLength: 6, selector: (vote) => JSON.stringify(vote) });
   const patterns = fc.record(fields, { requiredKeys: [] });
 
-  test.each(storages)("finds the first element with the given fields in %s", (_, network) => {
+  test.each(storages)("finds the first element with the given fields in %s", async (_, network) => {
     const property = fc.property(votes, patterns, (votes, pattern) => {
       const packed = new Packed(network);
       const draft = packed.draft() as DraftOf<typeof network>;
@@ -39,7 +39,7 @@ describe("match", () => {
         );
       expect(draft.vote.match(pattern)).toEqual(draft.vote.values().find(fits));
     });
-    fc.assert(property, { numRuns: scaled(75) });
+    await fc.assert(property, { numRuns: scaled(75) });
   });
 
   test("refuses a field that no element can have", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   array,
@@ -17,29 +17,29 @@ import { asScalar } from "../../types/values.ts";
 import { scalars, valuesOf } from "../fixtures/scalars.ts";
 
 describe("the codes of a type's values", () => {
-  test("decoding a code and encoding the value gives the same code", () => {
+  test("decoding a code and encoding the value gives the same code", async () => {
     const typeAndCode = scalars().chain(({ type }) => fc.tuple(fc.constant(type), fc.nat(type.size - 1)));
     const property = fc.property(typeAndCode, ([type, code]) => {
       expect(type.encode(type.decode(code), "")).toBe(code);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("encoding a value and decoding the code gives the same value", () => {
+  test("encoding a value and decoding the code gives the same value", async () => {
     const typeAndValue = scalars().chain(({ type }) => fc.tuple(fc.constant(type), valuesOf(type)));
     const property = fc.property(typeAndValue, ([type, value]) => {
       expect(type.decode(type.encode(structuredClone(value), ""))).toEqual(value);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
-  test("the codes enumerate the values without repetition", () => {
+  test("the codes enumerate the values without repetition", async () => {
     const small = scalars().filter(({ type }) => type.size <= 300);
     const property = fc.property(small, ({ type }) => {
       const values = type.values().map((value) => JSON.stringify(value));
       expect(new Set(values).size).toBe(type.size);
     });
-    fc.assert(property);
+    await fc.assert(property);
   });
 
   test("a type has as many codes as its parts have combinations", () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { withBoundlessTypes } from "../../drafts/boundless.ts";
@@ -41,18 +41,21 @@ describe.each(families)("%s", (_, make) => {
     { maxLength: 6 },
   );
 
-  test.each(sizes)("values are compared as their codes are, in a domain that is %s", (_, high, length) => {
-    const types = [make(high, length), withBoundlessTypes(() => make(high, length))];
-    const property = fc.property(some, (values) => {
-      for (const type of types)
-        for (const a of values)
-          for (const b of values)
-            expect(Math.sign(type.compareValues(a, b))).toBe(Math.sign(small.compareValues(a, b)));
-    });
-    fc.assert(property, { numRuns: scaled(25) });
-  });
+  test.each(sizes)(
+    "values are compared as their codes are, in a domain that is %s",
+    async (_, high, length) => {
+      const types = [make(high, length), withBoundlessTypes(() => make(high, length))];
+      const property = fc.property(some, (values) => {
+        for (const type of types)
+          for (const a of values)
+            for (const b of values)
+              expect(Math.sign(type.compareValues(a, b))).toBe(Math.sign(small.compareValues(a, b)));
+      });
+      await fc.assert(property, { numRuns: scaled(25) });
+    },
+  );
 
-  test.each(sizes)("values come out of a set in order, in a domain that is %s", (_, high, length) => {
+  test.each(sizes)("values come out of a set in order, in a domain that is %s", async (_, high, length) => {
     const type = set(make(high, length), { capacity: 6 });
     const property = fc.property(some, (values) => {
       const expected = [...new Set(values)].sort((a, b) => small.compareValues(a, b));
@@ -69,7 +72,7 @@ describe.each(families)("%s", (_, make) => {
       }
       expect([packed.value, plain.value, type.from(values, "")]).toEqual([expected, expected, expected]);
     });
-    fc.assert(property, { numRuns: scaled(13) });
+    await fc.assert(property, { numRuns: scaled(13) });
   });
 });
 

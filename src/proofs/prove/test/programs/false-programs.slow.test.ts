@@ -1,6 +1,6 @@
 /** No false theorem is proved, even when nothing but the solver could notice. */
 import { readdirSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAndCheckProgram } from "../../../../systems/language/read-program.ts";
 import {
@@ -149,7 +149,7 @@ test.for([
 ])(
   "no random program $which that a search refutes is proved, and its formulas agree with the interpreter",
   async ({ rewrite, count }) => {
-    const texts = fc.sample(fc.oneof(program, formedProgram, abortingProgram), {
+    const texts = await fc.sample(fc.oneof(program, formedProgram, abortingProgram), {
       seed: TEST_SEED,
       numRuns: scaled(count),
     });

@@ -144,8 +144,8 @@ describe("without a declaration, the reduction by dead values", () => {
     expect(states).toBe(3 + 5);
   });
 
-  test("decides a few random models as the full search does", () => {
-    expect(compareOnRandomModels(4).smaller).toBeGreaterThan(0);
+  test("decides a few random models as the full search does", async () => {
+    expect((await compareOnRandomModels(4)).smaller).toBeGreaterThan(0);
   });
 });
 

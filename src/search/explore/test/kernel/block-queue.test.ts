@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { BlockQueue } from "../../kernel/block-queue.ts";
 import { reserveSearchMemory, SearchControlIndex, type SearchMemory } from "../../kernel/search-memory.ts";
@@ -18,10 +18,10 @@ function levelOf(origins: readonly number[]): SearchMemory {
 }
 
 describe("the blocks of a level", () => {
-  test("are taken once each, in whatever order the workers ask", () => {
+  test("are taken once each, in whatever order the workers ask", async () => {
     const origins = fc.array(fc.nat(WORKERS - 1), { maxLength: 30 });
-    const turns = fc.infiniteStream(fc.nat(WORKERS - 1));
-    fc.assert(
+    const turns = fc.iterator(fc.nat(WORKERS - 1), { minLength: Number.POSITIVE_INFINITY });
+    await fc.assert(
       fc.property(origins, turns, (origins, turns) => {
         const memory = levelOf(origins);
         const queues = Array.from({ length: WORKERS }, (_, worker) => new BlockQueue(memory, worker));

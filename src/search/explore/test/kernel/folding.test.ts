@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { compressState, decompressState, reserveTreeCompression } from "../../kernel/folding.ts";
@@ -26,7 +26,7 @@ const alike = fc.integer({ min: 1, max: 70 }).chain((words) => {
 });
 
 describe("folding states into numbers", () => {
-  test("gives equal numbers only to equal states, and can be undone", () => {
+  test("gives equal numbers only to equal states, and can be undone", async () => {
     const property = fc.property(alike, (states) => {
       const tuples = reserveTreeCompression(states[0]!.length, 2 ** 16);
       const folded = states.map((state) => compressState(tuples, state, never)!);
@@ -38,7 +38,7 @@ describe("folding states into numbers", () => {
         expect(found).toEqual(state);
       }
     });
-    fc.assert(property, { numRuns: scaled(25) });
+    await fc.assert(property, { numRuns: scaled(25) });
   });
 
   test("keeps all numbers while the dictionaries grow, and ends where there is no room", () => {

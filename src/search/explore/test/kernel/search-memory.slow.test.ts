@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { growVisitedTableShare } from "../../kernel/grow-table.ts";
 import { rebuildVisitedTable } from "../../kernel/index-states.ts";
@@ -80,7 +80,7 @@ const tags = fc
   });
 
 describe("growing the table of visited states", () => {
-  test.each([1, 3])("loses no entry, wherever the tags cluster, with %i workers", (workers) => {
+  test.each([1, 3])("loses no entry, wherever the tags cluster, with %i workers", async (workers) => {
     const property = fc.property(tags, (all) => {
       const memory = reserveSearchMemory({ words: 1, isTiny: true }, 3 * MEBIBYTE * workers, workers);
       const tags = all.slice(0, 2 ** memory.control[SearchControlIndex.tableBits]! * 0.7);
@@ -91,7 +91,7 @@ describe("growing the table of visited states", () => {
       expect(memory.control[SearchControlIndex.tableBits]).toBe(18);
       expect(occupied(memory)).toBe(tags.length);
     });
-    fc.assert(property, { numRuns: 12 });
+    await fc.assert(property, { numRuns: 12 });
   });
 
   test.each([1, 2])("keeps every folded state where it is looked for, with %i workers", (workers) => {

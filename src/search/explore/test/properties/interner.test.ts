@@ -1,11 +1,11 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { WordArrayInterner } from "../../steps/interner.ts";
 
 const widths = fc.integer({ min: 1, max: 3 });
 const word = fc.oneof(fc.nat({ max: 3 }), fc.integer());
 
-test("an interner numbers runs of words as a map from their text would", () => {
+test("an interner numbers runs of words as a map from their text would", async () => {
   const scene = widths.chain((width) => {
     const run = fc.array(word, { minLength: width, maxLength: width });
     return fc.tuple(fc.constant(width), fc.array(run));
@@ -20,7 +20,7 @@ test("an interner numbers runs of words as a map from their text would", () => {
       expect(interner.size).toBe(ids.size);
     }
   });
-  fc.assert(property);
+  await fc.assert(property);
 });
 
 test("an interner keeps its numbers however much it grows", () => {

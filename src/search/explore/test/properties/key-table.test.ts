@@ -1,8 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { makeKeyTable } from "../../steps/key-table.ts";
 
-test.each([0, 1, 3, 8, 9])("a table with keys of %i words answers as a Map does", (width) => {
+test.each([0, 1, 3, 8, 9])("a table with keys of %i words answers as a Map does", async (width) => {
   const key = fc.array(fc.constantFrom(0, 1, -1, 2 ** 31 - 1, 77), { minLength: width, maxLength: width });
   const entries = fc.array(fc.tuple(key, fc.nat(5)), { maxLength: 300, size: "max" });
   const property = fc.property(entries, (all) => {
@@ -16,5 +16,5 @@ test.each([0, 1, 3, 8, 9])("a table with keys of %i words answers as a Map does"
       expected.set(words.join(), value);
     }
   });
-  fc.assert(property, { numRuns: 20 });
+  await fc.assert(property, { numRuns: 20 });
 });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, packState } from "../../../../modelling/model/instance.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
@@ -15,7 +15,7 @@ function ask(plan: Parameters<typeof holds>[0], guards: readonly GuardPlan[], st
 }
 
 describe("a memoized answer of a property", () => {
-  test("is what asking about the state again would give", () => {
+  test("is what asking about the state again would give", async () => {
     const property = fc.property(modelPlans, fc.nat(), (plan, from) => {
       const instance = instantiate(planned(plan));
       let asked = 0;
@@ -34,10 +34,10 @@ describe("a memoized answer of a property", () => {
       for (const state of shuffled) memo.answer(packState(instance, state));
       expect(asked).toBe(askedSoFar);
     });
-    fc.assert(property, { numRuns: scaled(10) });
+    await fc.assert(property, { numRuns: scaled(10) });
   });
 
-  test("is what asking about the pair of states again would give", () => {
+  test("is what asking about the pair of states again would give", async () => {
     const property = fc.property(modelPlans, (plan) => {
       const instance = instantiate(planned(plan));
       const both = (before: unknown, after: unknown): number => {
@@ -53,10 +53,10 @@ describe("a memoized answer of a property", () => {
         );
       }
     });
-    fc.assert(property, { numRuns: scaled(8) });
+    await fc.assert(property, { numRuns: scaled(8) });
   });
 
-  test("is right however little room there is to keep it", () => {
+  test("is right however little room there is to keep it", async () => {
     const property = fc.property(modelPlans, fc.constantFrom(0, 800, 2000), (plan, maxBytes) => {
       const instance = instantiate(planned(plan));
       const asked = (state: unknown): number => ask(plan, plan.bad, state);
@@ -75,6 +75,6 @@ describe("a memoized answer of a property", () => {
         );
       }
     });
-    fc.assert(property, { numRuns: 20 });
+    await fc.assert(property, { numRuns: 20 });
   });
 });

@@ -1,8 +1,8 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { PairTable } from "../../properties/pair-table.ts";
 
-test("a table of pairs answers as a Map does, while its rows grow and move", () => {
+test("a table of pairs answers as a Map does, while its rows grow and move", async () => {
   const first = fc.oneof(fc.nat(2), fc.nat(1000));
   const entries = fc.array(fc.tuple(first, fc.nat(100), fc.nat(5)), { maxLength: 400, size: "max" });
   const property = fc.property(entries, (all) => {
@@ -16,5 +16,5 @@ test("a table of pairs answers as a Map does, while its rows grow and move", () 
       expected.set(`${one} ${other}`, value);
     }
   });
-  fc.assert(property, { numRuns: 30 });
+  await fc.assert(property, { numRuns: 30 });
 });

@@ -13,8 +13,8 @@ import { compare, compareOnRandomModels } from "../fixtures/symmetry.ts";
 const maxStates = isLong ? 200_000 : 20_000;
 
 describe("a search reduced by symmetry", () => {
-  test("gives the full search's verdicts on many random models", () => {
-    compareOnRandomModels(scaled(50));
+  test("gives the full search's verdicts on many random models", async () => {
+    await compareOnRandomModels(scaled(50));
   });
 
   test.each([

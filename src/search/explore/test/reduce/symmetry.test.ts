@@ -21,8 +21,8 @@ import { findSymmetry } from "../../reduce/interchangeable.ts";
 import { compare, compareOnRandomModels, countOrbits } from "../fixtures/symmetry.ts";
 
 describe("a search reduced by symmetry", () => {
-  test("gives the full verdicts on random models, with one state an orbit and equally long traces", () => {
-    compareOnRandomModels(2);
+  test("gives the full verdicts on random models, with one state an orbit and equally long traces", async () => {
+    await compareOnRandomModels(2);
   });
 
   test.each([[twoPhaseCommit, { participants: 3 }, 80, 10]])(

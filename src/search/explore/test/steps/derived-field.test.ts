@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { instantiate } from "../../../../modelling/model/instance.ts";
 import { model, type State } from "../../../../modelling/model/model.ts";
@@ -43,7 +43,7 @@ function stagedModel([first, second]: typeof STEPS, next: (s: Draft) => number) 
   return instantiate(model({ name: "staged", about: "a derived field", bounds: {}, system: build }));
 }
 
-test("a search that memoizes a derived field finds the states of the plain search, on random models", () => {
+test("a search that memoizes a derived field finds the states of the plain search, on random models", async () => {
   const steps = fc.array(fc.constantFrom(...STEPS), { minLength: 2, maxLength: 2 });
   const property = fc.property(steps, fc.constantFrom(...DERIVATIONS), (chosen, next) => {
     const instance = stagedModel(chosen, next);
@@ -51,5 +51,5 @@ test("a search that memoizes a derived field finds the states of the plain searc
     const plain = runReferenceSearch(instance).states.map(({ state }) => JSON.stringify(state));
     expect(statesIn(instance, memory).sort()).toEqual(plain.sort());
   });
-  fc.assert(property, { seed: 1, numRuns: 20 });
+  await fc.assert(property, { seed: 1, numRuns: 20 });
 });

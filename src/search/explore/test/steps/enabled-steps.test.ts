@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { instantiate, packState } from "../../../../modelling/model/instance.ts";
 import { model } from "../../../../modelling/model/model.ts";
@@ -12,7 +12,7 @@ import { planned } from "../fixtures/models.ts";
 import { modelPlans } from "../fixtures/plans.ts";
 
 describe("the enabled steps of any state of any model", () => {
-  test("are those of the plain implementation, in its order, and are found again by name", () => {
+  test("are those of the plain implementation, in its order, and are found again by name", async () => {
     const property = fc.property(modelPlans, (plan) => {
       const instance = instantiate(planned(plan));
       const { words } = instance;
@@ -42,7 +42,7 @@ describe("the enabled steps of any state of any model", () => {
         );
       }
     });
-    fc.assert(property, { numRuns: scaled(8) });
+    await fc.assert(property, { numRuns: scaled(8) });
   });
 });
 

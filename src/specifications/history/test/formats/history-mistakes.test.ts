@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseHistory } from "../../formats/history-file.ts";
@@ -125,7 +125,7 @@ describe("a mistake in a history file", () => {
     expect(() => parseHistory(text, { ...ofStore, file: "history.edn" })).toThrow(`history.edn:${message}`);
   });
 
-  test("gives a message, and never a crash", () => {
+  test("gives a message, and never a crash", async () => {
     const pieces = fc.constantFrom(
       '{"process":',
       "0,",
@@ -152,7 +152,7 @@ describe("a mistake in a history file", () => {
       fc.string(),
       fc.array(pieces).map((chosen) => chosen.join("")),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(text, (broken) => {
         for (const file of ["h.jsonl", "h.edn"]) {
           try {

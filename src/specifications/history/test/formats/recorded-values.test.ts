@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseHistory } from "../../formats/history-file.ts";
 import { builtInSpecifications } from "../../objects/specifications.ts";
@@ -31,8 +31,8 @@ describe("a recorded value", () => {
     expect(read("-0.0e7")).toBe("0");
   });
 
-  test("is read from JSON as JSON.parse reads it", () => {
-    fc.assert(
+  test("is read from JSON as JSON.parse reads it", async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         const line = JSON.stringify({ process: 0, type: "invoke", f: "write", value });
         const [operation] = parseHistory(line, ofRegister).history;
@@ -41,7 +41,7 @@ describe("a recorded value", () => {
     );
   });
 
-  test("is read from EDN as it was written there", () => {
+  test("is read from EDN as it was written there", async () => {
     const edn = (value: unknown): string => {
       if (value === null) return "nil";
       if (Array.isArray(value)) return `[${value.map(edn).join(" ")}]`;
@@ -51,7 +51,7 @@ describe("a recorded value", () => {
         .join(", ")}}`;
     };
     const unmistakable = fc.jsonValue({ stringUnit: fc.constantFrom("a", "é", "\n", '"', "\\", "/") });
-    fc.assert(
+    await fc.assert(
       fc.property(unmistakable, (value) => {
         const text = `{:process 0 :type :invoke :f :write :value ${edn(value)}}`;
         const [operation] = parseHistory(text, { ...ofRegister, hasKeyPairs: false }).history;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { checkIsolation, type IsolationResult } from "../../isolation/check-isolation.ts";
 import { type IsolationLevel, isolationLevels } from "../../isolation/isolation-level.ts";
@@ -124,19 +124,22 @@ describe("an isolation check of small random histories agrees with the definitio
       { level, isRepeating: false },
       { level, isRepeating: true },
     ]);
-  test.each(cases)("at $level, with repeated register values: $isRepeating", ({ level, isRepeating }) => {
-    const answers = { satisfied: 0, violated: 0, unknown: 0 };
-    const most = level.includes("snapshot") ? 4 : 5;
-    const property = fc.property(randomTransactions({ most, isRepeating }), (transactions) => {
-      const answer = checkIsolation(transactions, { level });
-      answers[answer.kind]++;
-      expect(answer.kind).toBe(isAllowed(transactions, level, null) ? "satisfied" : "violated");
-      for (const { cycle } of conflictsOf(answer))
-        for (const [at, { to }] of cycle.entries()) expect(cycle[(at + 1) % cycle.length]!.from).toBe(to);
-    });
-    fc.assert(property, { seed: 20, numRuns: 200 });
-    expect(Math.min(answers.satisfied, answers.violated)).toBeGreaterThan(10);
-  });
+  test.each(cases)(
+    "at $level, with repeated register values: $isRepeating",
+    async ({ level, isRepeating }) => {
+      const answers = { satisfied: 0, violated: 0, unknown: 0 };
+      const most = level.includes("snapshot") ? 4 : 5;
+      const property = fc.property(randomTransactions({ most, isRepeating }), (transactions) => {
+        const answer = checkIsolation(transactions, { level });
+        answers[answer.kind]++;
+        expect(answer.kind).toBe(isAllowed(transactions, level, null) ? "satisfied" : "violated");
+        for (const { cycle } of conflictsOf(answer))
+          for (const [at, { to }] of cycle.entries()) expect(cycle[(at + 1) % cycle.length]!.from).toBe(to);
+      });
+      await fc.assert(property, { seed: 20, numRuns: 200 });
+      expect(Math.min(answers.satisfied, answers.violated)).toBeGreaterThan(10);
+    },
+  );
 });
 
 function conflictsOf(answer: IsolationResult) {

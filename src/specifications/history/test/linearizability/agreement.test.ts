@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { linearize } from "../../linearizability/linearize.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
@@ -9,8 +9,8 @@ import { canonicalText, type Value } from "../../operations/value.ts";
 import { compareWithForce, objects, plain, registerCalls } from "../fixtures/agreement.ts";
 import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
-test.each(objects)("the checker agrees with brute force on small histories of $name", (one) => {
-  compareWithForce(one, 250);
+test.each(objects)("the checker agrees with brute force on small histories of $name", async (one) => {
+  await compareWithForce(one, 250);
 });
 
 describe("on histories of some dozens of operations", () => {
@@ -45,9 +45,9 @@ describe("on histories of some dozens of operations", () => {
       );
     });
 
-  test("the checker gives the same verdicts with and without its shortcuts for keys and reads", () => {
+  test("the checker gives the same verdicts with and without its shortcuts for keys and reads", async () => {
     const seen = { linearizable: 0, "not-linearizable": 0, unknown: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(almostLinearizable, (history) => {
         const verdict = linearize(history, object);
         seen[verdict.kind]++;
@@ -60,8 +60,8 @@ describe("on histories of some dozens of operations", () => {
     expect(seen["not-linearizable"]).toBeGreaterThan(50);
   });
 
-  test("a history that an object produced is linearizable with respect to that object", () => {
-    fc.assert(
+  test("a history that an object produced is linearizable with respect to that object", async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const choose = choicesOf(seed);
         const call = () => registerCalls[choose(registerCalls.length)]!;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { explain } from "../../linearizability/explain.ts";
 import { linearize } from "../../linearizability/linearize.ts";
@@ -71,9 +71,9 @@ describe("the explanation of a history that is not linearizable", () => {
     });
   });
 
-  test("gives the shortest prefix and attempts that stand up to replay", () => {
+  test("gives the shortest prefix and attempts that stand up to replay", async () => {
     let explained = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const choose = choicesOf(seed);
         const call = () => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { guidedLinearizationSearch } from "../../linearizability/guided-search.ts";
 import { defaultLinearizeLimits, linearize } from "../../linearizability/linearize.ts";
@@ -9,7 +9,7 @@ import type { SequentialObject } from "../../operations/sequential-object.ts";
 import { isLinearizableByForce, objects, plain } from "../fixtures/agreement.ts";
 import { choicesOf, randomHistory } from "../fixtures/random-history.ts";
 
-test("the guided search finds only orders that brute force allows, also for the prefix at which it gives up", () => {
+test("the guided search finds only orders that brute force allows, also for the prefix at which it gives up", async () => {
   const { object, histories } = objects[0]!;
   const seen = { found: 0, cut: 0, none: 0 };
   const agrees = fc.property(histories, (history) => {
@@ -29,7 +29,7 @@ test("the guided search finds only orders that brute force allows, also for the 
     );
     expect(isLinearizableByForce(prefix, plain(object as SequentialObject<unknown>))).toBe(true);
   });
-  fc.assert(agrees, { numRuns: 200, seed: 1 });
+  await fc.assert(agrees, { numRuns: 200, seed: 1 });
   expect(seen.none).toBe(0);
   expect(Math.min(seen.found, seen.cut)).toBeGreaterThan(20);
 });

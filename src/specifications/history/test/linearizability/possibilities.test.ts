@@ -81,6 +81,6 @@ describe("the possibilities of an online check", () => {
   });
 });
 
-it("Possibilities are left exactly if the offline checker and brute force find a linearization", () => {
-  comparePossibilities(250);
+it("Possibilities are left exactly if the offline checker and brute force find a linearization", async () => {
+  await comparePossibilities(250);
 });

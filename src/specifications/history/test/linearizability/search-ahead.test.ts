@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { linearize } from "../../linearizability/linearize.ts";
 import { keyValueStore } from "../../objects/key-value-store.ts";
@@ -28,10 +28,10 @@ test("a later read tells the order of twenty concurrent appends", () => {
   expect(linearize(history, plainStore, { maxConfigurations: 5000 }).kind).toBe("unknown");
 });
 
-test("looking ahead changes no answer", () => {
+test("looking ahead changes no answer", async () => {
   const round = fc.shuffledSubarray([..."abcdeP"], { minLength: 2, maxLength: 2 });
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.array(round, { minLength: 6, maxLength: 8 }),
       fc.constantFrom("", "a"),

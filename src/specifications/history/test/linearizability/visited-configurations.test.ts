@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { LinearizedOperationSet, murmurFinalize } from "../../linearizability/linearized-set.ts";
 import { AutomatonTransitionCache, TRANSITION_NOT_CACHED } from "../../linearizability/step-table.ts";
@@ -14,9 +14,9 @@ function linearizedSetOf(operations: Iterable<number>): LinearizedOperationSet {
 }
 
 describe("a set of linearized operations", () => {
-  test("is the same in whatever order it was built", () => {
+  test("is the same in whatever order it was built", async () => {
     const toggles = fc.array(fc.nat(completeCount + pendingCount - 1), { maxLength: 200 });
-    fc.assert(
+    await fc.assert(
       fc.property(toggles, (operations) => {
         const members = new Set<number>();
         const set = linearizedSetOf([]);
@@ -54,8 +54,8 @@ describe("the visited configurations", () => {
     { maxLength: 300 },
   );
 
-  test("reject a new configuration only if an equal one, or one with fewer pending calls, is stored", () => {
-    fc.assert(
+  test("reject a new configuration only if an equal one, or one with fewer pending calls, is stored", async () => {
+    await fc.assert(
       fc.property(configurations, (met) => {
         const visited = new VisitedConfigurations();
         const added: typeof met = [];

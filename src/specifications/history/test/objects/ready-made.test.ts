@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseHistory } from "../../formats/history-file.ts";
@@ -148,11 +148,11 @@ describe("ready-made objects", () => {
   });
 });
 
-test("interned maps behave like Map, and have the same id exactly if their entries are equal", () => {
+test("interned maps behave like Map, and have the same id exactly if their entries are equal", async () => {
   const changes = fc.array(fc.tuple(fc.oneof(fc.nat(5), fc.nat(5000)), fc.nat(3)), { maxLength: 30 });
   const maps = new InternedMaps();
   const met = new Map<string, number>();
-  fc.assert(
+  await fc.assert(
     fc.property(changes, (steps) => {
       let map = InternedMaps.empty;
       const plain = new Map<number, number>();

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { canonicalText, isSameValue, type Value } from "../../operations/value.ts";
 
@@ -15,16 +15,16 @@ describe("the canonical text of a value", () => {
     expect(canonicalText(9007199254740993n)).not.toBe(canonicalText(9007199254740992n));
   });
 
-  test("is JSON that reads back as the value", () => {
-    fc.assert(
+  test("is JSON that reads back as the value", async () => {
+    await fc.assert(
       fc.property(values, (value) => {
         expect(JSON.parse(canonicalText(value))).toEqual(JSON.parse(JSON.stringify(value)));
       }),
     );
   });
 
-  test("is shared exactly by values that are the same", () => {
-    fc.assert(
+  test("is shared exactly by values that are the same", async () => {
+    await fc.assert(
       fc.property(values, values, (a, b) => {
         expect(isSameValue(a, b)).toBe(canonicalText(a) === canonicalText(b));
         expect(isSameValue(a, structuredClone(a))).toBe(true);

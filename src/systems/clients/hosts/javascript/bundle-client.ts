@@ -5,7 +5,7 @@ import { isBuiltin } from "node:module";
 import { dirname, isAbsolute, join } from "node:path";
 import type { Plugin } from "esbuild";
 import { type Bundle, sourceReadingPlugins } from "../../../../modelling/model/bundling/bundle-module.ts";
-import { buildWithEsbuild } from "../../../../modelling/model/bundling/bundler.ts";
+import { buildWithEsbuild, USER_CODE_TARGET } from "../../../../modelling/model/bundling/bundler.ts";
 import { ENGINE_NAMESPACE } from "../../../../modelling/model/bundling/engine-modules.ts";
 import { type ClientProcessSetup, SDK_IMPORT } from "./setup.ts";
 
@@ -40,7 +40,7 @@ export async function bundleClientCode(setup: ClientProcessSetup): Promise<Clien
     define: { "import.meta": "{}" },
     // Errors are often told apart by the names of their classes.
     keepNames: true,
-    target: "node20",
+    target: USER_CODE_TARGET,
     sourcemap: "external",
     sourcesContent: false,
     write: false,

@@ -99,7 +99,7 @@ function parseRequest(
 /** A body in the chunked encoding; `undefined` while its last chunk is missing. */
 function joinChunks(text: string): string | undefined {
   let body = "";
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const start = text.indexOf("\r\n", at) + 2;
     if (start < 2) return undefined;
     const size = Number.parseInt(text.slice(at, start), 16);

@@ -8,12 +8,7 @@ type PlainScalar = string | number | bigint | Uint8Array;
 
 /** A value as the SDK's document client takes and returns it. */
 export type PlainValue =
-  | PlainScalar
-  | boolean
-  | null
-  | ReadonlySet<PlainScalar>
-  | readonly PlainValue[]
-  | PlainItem;
+  PlainScalar | boolean | null | ReadonlySet<PlainScalar> | readonly PlainValue[] | PlainItem;
 
 /** An item of a table as the SDK's document client takes and returns it. An attribute that is `undefined` is absent. */
 export interface PlainItem {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { compileProcedures } from "../../compile/flow.ts";
 import {
@@ -179,8 +179,8 @@ const { value } = fc.letrec<{ value: Value }>((tie) => ({
 }));
 
 describe("the values of a program", () => {
-  it("are the same exactly if their JSON is", () => {
-    fc.assert(
+  it("are the same exactly if their JSON is", async () => {
+    await fc.assert(
       fc.property(value, value, (a, b) => {
         expect(sameValue(a, b)).toBe(JSON.stringify(a) === JSON.stringify(b));
         expect(sameValue(a, a)).toBe(true);
@@ -188,8 +188,8 @@ describe("the values of a program", () => {
     );
   });
 
-  it("are totally ordered", () => {
-    fc.assert(
+  it("are totally ordered", async () => {
+    await fc.assert(
       fc.property(value, value, value, (a, b, c) => {
         expect(Math.sign(compareValues(a, b))).toBe(-Math.sign(compareValues(b, a)) || 0);
         if (compareValues(a, b) <= 0 && compareValues(b, c) <= 0) {
@@ -199,8 +199,8 @@ describe("the values of a program", () => {
     );
   });
 
-  it("are equal maps whatever the order in which their entries were written", () => {
-    fc.assert(
+  it("are equal maps whatever the order in which their entries were written", async () => {
+    await fc.assert(
       fc.property(fc.uniqueArray(value, { comparator: sameValue, maxLength: 4 }), (keys) => {
         const write = (order: readonly Value[]) =>
           order.reduce<Value>((map, key) => mapValueWithEntry(map as never, key, 1), {

@@ -1,5 +1,5 @@
 import { readdirSync, readFileSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { testForAll } from "../../../../test/fixtures/for-all.ts";
 import { scaled } from "../../../../test/fixtures/tiers.ts";

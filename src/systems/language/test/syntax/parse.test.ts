@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseProgram } from "../../parser/parse.ts";
@@ -98,8 +98,8 @@ theorem t: always A ${some(128)} given clients = 1, each p(), times = 1;`;
 });
 
 describe("the parser survives", () => {
-  it("any text", () => {
-    fc.assert(
+  it("any text", async () => {
+    await fc.assert(
       fc.property(fc.string({ unit: "grapheme", maxLength: 200 }), (source) => {
         const { errors } = parseAndCheckProgram(source, "x.ado");
         for (const error of errors) expect(formatError(error)).toContain("x.ado:");
@@ -108,7 +108,7 @@ describe("the parser survives", () => {
     );
   });
 
-  it("any words of the language in any order", () => {
+  it("any words of the language in any order", async () => {
     const inTheorems = ["implements", "returns", "always", "over", "given", "each", "client", "then"];
     const word = fc.constantFrom(
       ...reservedWords,
@@ -123,7 +123,7 @@ describe("the parser survives", () => {
       "ADO X {",
       "method m() {",
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(word, { maxLength: 60 }), (list) => {
         const { errors } = parseAndCheckProgram(list.join(" "), "x.ado");
         for (const error of errors) expect(error.line).toBe(1);
@@ -132,8 +132,8 @@ describe("the parser survives", () => {
     );
   });
 
-  it("a correct program with a piece cut out", () => {
-    fc.assert(
+  it("a correct program with a piece cut out", async () => {
+    await fc.assert(
       fc.property(fc.nat(talk.length), fc.nat(40), (start, length) => {
         const source = talk.slice(0, start) + talk.slice(start + length);
         for (const error of parseAndCheckProgram(source, "x.ado").errors) {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { scaled } from "../../../../test/fixtures/tiers.ts";
 import { parseProgram } from "../../parser/parse.ts";
@@ -253,8 +253,8 @@ const declaration: fc.Arbitrary<Declaration> = fc.oneof(
     })),
 );
 
-it("a program that is printed and read again is the same program", () => {
-  fc.assert(
+it("a program that is printed and read again is the same program", async () => {
+  await fc.assert(
     fc.property(some(declaration), (declarations) => {
       const printed = printProgram({ declarations });
       const { program, errors } = parseProgram(printed, "printed.ado");

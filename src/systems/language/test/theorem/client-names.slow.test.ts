@@ -11,8 +11,8 @@ import {
   testAcceptedPrograms,
 } from "../fixtures/client-symmetry.ts";
 
-test("client symmetry keeps the verdict of many random programs, and stores one state per orbit", () => {
-  compareOnRandomPrograms(scaled(25));
+test("client symmetry keeps the verdict of many random programs, and stores one state per orbit", async () => {
+  await compareOnRandomPrograms(scaled(25));
 });
 
 test.runIf(isLong)(
@@ -44,6 +44,6 @@ test.each([
   expect(compareClients(instantiate(model))).toMatchObject({ ending: "complete", states });
 });
 
-test("many random programs that pass the static check treat their clients alike in every state", () => {
-  testAcceptedPrograms(scaled(15));
+test("many random programs that pass the static check treat their clients alike in every state", async () => {
+  await testAcceptedPrograms(scaled(15));
 });

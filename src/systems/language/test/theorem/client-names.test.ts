@@ -8,8 +8,8 @@ import { compareClients, compareOnRandomPrograms, theoremIn } from "../fixtures/
 const models = new Map(applications(() => undefined).map(({ model }) => [model.name, model]));
 
 describe("clients that run the same code are interchangeable", () => {
-  test("in random programs, which get the full search's verdict with one state for each orbit", () => {
-    compareOnRandomPrograms(2, { maxStates: 1_000 });
+  test("in random programs, which get the full search's verdict with one state for each orbit", async () => {
+    await compareOnRandomPrograms(2, { maxStates: 1_000 });
   });
 
   test.each([

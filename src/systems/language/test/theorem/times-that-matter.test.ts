@@ -3,6 +3,6 @@
 import { expect, test } from "vitest";
 import { compareAnswers } from "../fixtures/times-that-matter.ts";
 
-test("dropping the times that no client can observe keeps a search's result and depth", () => {
-  expect(Math.min(...Object.values(compareAnswers(6)))).toBeGreaterThan(0);
+test("dropping the times that no client can observe keeps a search's result and depth", async () => {
+  expect(Math.min(...Object.values(await compareAnswers(6)))).toBeGreaterThan(0);
 });

@@ -23,7 +23,7 @@ export function manifestClassPathOf(jar: string): string[] {
 /** The names and contents of the files in a jar; `undefined` unless it is a plain zip file, without a prefix or 64-bit sizes. */
 export function filesInJar(jar: string): [name: string, contents: Buffer][] | undefined {
   const zip = readFileSync(jar);
-  const end = zip.lastIndexOf(END.signature, undefined, "latin1");
+  const end = zip.lastIndexOf(END.signature, "latin1");
   if (end < 0 || end + END.length > zip.length) return undefined;
   const files: [string, Buffer][] = [];
   let at = zip.readUInt32LE(end + END.directory);

@@ -34,7 +34,7 @@ export function* readInputLines(): Generator<string> {
 
 export function writeReplyLine(outcome: object): void {
   const bytes = Buffer.from(`${JSON.stringify(outcome)}\n`);
-  for (let done = 0; done < bytes.length; ) done += write(1, bytes, done);
+  for (let done = 0; done < bytes.length;) done += write(1, bytes, done);
 }
 
 /** Reports uncaught exceptions, unhandled rejections and calls of `process.exit`, none of which then ends the process. */

@@ -25,8 +25,7 @@ export interface NodeContext {
 
 /** The request of `env.call`, or its reply. Both have the same id. */
 type Envelope =
-  | { readonly call: string; readonly request: Json }
-  | { readonly call: string; readonly reply: Json };
+  { readonly call: string; readonly request: Json } | { readonly call: string; readonly reply: Json };
 
 /** The job of `env.storeLater`. The wire never gives a harness's own job this shape. */
 type Write = { readonly $store: Stored };

@@ -52,7 +52,7 @@ export class SourceLocator {
   /** Whether the bundle has code from more than one file, apart from its imports of Muchado. */
   get hasOtherSources(): boolean {
     const { sources } = this.#bundle.map!.payload;
-    return sources.filter((source) => !source.startsWith(`${ENGINE_NAMESPACE}:`)).length > 1;
+    return sources.filter((source) => !source?.startsWith(`${ENGINE_NAMESPACE}:`)).length > 1;
   }
 
   #topOf(thrown: unknown): ScriptPosition | undefined {

@@ -303,7 +303,10 @@ const hasInnerContents = (value: object): boolean =>
 function inheritedBy(value: object): string[] {
   if (ownClassOf(value) === undefined) return [];
   const prototype: object = Object.getPrototypeOf(value);
-  const members = Object.entries(Object.getOwnPropertyDescriptors(prototype));
+  // The `constructor` of iterators is a getter, and no data.
+  const members = Object.entries(Object.getOwnPropertyDescriptors(prototype)).filter(
+    ([name]) => name !== "constructor",
+  );
   const isOfClass = Object.hasOwn(prototype, "constructor");
   return [
     ...members.flatMap(([name, { get, enumerable }]) => (get || (enumerable && !isOfClass) ? name : [])),

@@ -224,7 +224,7 @@ describe("a program, its shell and its child end", () => {
     const env = { ...process.env, TMPDIR: temporary, BLOCKED_FILE: blocked };
     const caller = spawn(process.execPath, [fixture("caller"), timer], { env, detached: true });
     const lines = createInterface({ input: caller.stdout })[Symbol.asyncIterator]();
-    const ids: number[] = JSON.parse((await lines.next()).value);
+    const ids: number[] = JSON.parse((await lines.next()).value!);
     const expectEnd = async (): Promise<void> => {
       await expectGone([caller.pid!, ...ids]);
       await expect.poll(() => readdirSync(temporary)).toEqual([]);
@@ -249,7 +249,7 @@ describe("a program, its shell and its child end", () => {
     const { group, lines, expectEnd, untilBlocked } = await call("slow");
     await untilBlocked();
     process.kill(group, "SIGINT");
-    expect(JSON.parse((await lines.next()).value)).toEqual({ effects: [], observed: {} });
+    expect(JSON.parse((await lines.next()).value!)).toEqual({ effects: [], observed: {} });
     await expectEnd();
   });
 

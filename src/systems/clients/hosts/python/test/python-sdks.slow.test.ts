@@ -5,9 +5,9 @@ import { describe, expect, test } from "vitest";
 import { check } from "../../../../../index.ts";
 import { root } from "../../../../../test/fixtures/source-files.ts";
 import { isLong } from "../../../../../test/fixtures/tiers.ts";
+import { lacksPip } from "../../../../nodes/hosts/python/test/fixtures/python.ts";
 import { clientModel, s3 } from "../../../clients.ts";
 import { verdictOf } from "../../../test/fixtures/client-checks.ts";
-import { lacksPipForSdk } from "../../../test/fixtures/plain-python-client.ts";
 import type { ClientInput } from "../../client-host.ts";
 import { call, endOf, hostOf, httpReply, outcomesOf } from "./fixtures/session.ts";
 
@@ -18,7 +18,7 @@ const host = hostOf(code, { packages });
 const CUT: ClientInput = { kind: "cut", id: 0 };
 const TIMEOUT: ClientInput = { kind: "timeout", id: 0 };
 
-describe.skipIf(!isLong || lacksPipForSdk)("a client in Python", () => {
+describe.skipIf(!isLong || lacksPip)("a client in Python", () => {
   test("boto3 repeats the same request at once after each kind of failure, and does not count as reading the clock", () => {
     const [first, ...retries] = outcomesOf(host, [call("put_item", 4), CUT, TIMEOUT, httpReply(500, "{}")]);
     const { request } = first!.requests![0]!;

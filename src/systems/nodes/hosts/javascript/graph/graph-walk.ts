@@ -300,7 +300,7 @@ function isNoState(object: object, key: PropertyKey): boolean {
   // This closure of Node's own captures only the stream that the state belongs to.
   if (key === "onwrite") return object instanceof Reflect.get(Writable, "WritableState");
   if (key !== "stack" || !(object instanceof Error)) return false;
-  // From Node 22 on, a stack is a native accessor.
+  // A stack is a native accessor.
   const stack: unknown = object.stack;
   return (
     typeof stack === "string" &&
@@ -309,10 +309,7 @@ function isNoState(object: object, key: PropertyKey): boolean {
 }
 
 function bytesOf(buffer: ArrayBufferLike): string {
-  try {
-    return Buffer.from(buffer).toString("base64");
-  } catch {
-    // Node 20 has no other way to tell.
-    return "(detached)";
-  }
+  return types.isArrayBuffer(buffer) && buffer.detached
+    ? "(detached)"
+    : Buffer.from(buffer).toString("base64");
 }

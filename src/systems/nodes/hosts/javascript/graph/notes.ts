@@ -8,7 +8,8 @@ type Weak = WeakMap<object, unknown> | WeakSet<object>;
 
 const { set } = WeakMap.prototype;
 /** A weak map of which no notes are kept. */
-export const untrackedWeakMap = <Value>(): WeakMap<object, Value> => Object.assign(new WeakMap(), { set });
+export const untrackedWeakMap = <Value>(): WeakMap<object, Value> =>
+  Object.assign(new WeakMap<object, Value>(), { set });
 
 const boundParts = untrackedWeakMap<readonly unknown[]>();
 const weakHolders = untrackedWeakMap<Set<Weak>>();
@@ -49,7 +50,7 @@ export function trackBoundFunctions(): void {
 export function trackHiddenReferences(): () => void {
   trackBoundFunctions();
   bindOnceListeners();
-  noteKeys(WeakMap.prototype, "set");
+  for (const method of ["set", "getOrInsert", "getOrInsertComputed"]) noteKeys(WeakMap.prototype, method);
   noteKeys(WeakSet.prototype, "add");
   let count = 0;
   let isLoading = true;
@@ -80,10 +81,10 @@ function noteNames(owner: typeof Object | typeof Reflect): void {
 function noteKeys(prototype: object, method: string): void {
   const original = Reflect.get(prototype, method);
   Reflect.set(prototype, method, function (this: Weak, key: object, value: unknown) {
-    original.call(this, key, value);
+    const result = original.call(this, key, value);
     // A lasting key would lead to the weak maps of earlier nodes.
     if (isLasting(key) && !weakNumbers.has(this)) getOrCreate(lastingKeys, this, () => new Set()).add(key);
     else getOrCreate(weakHolders, key, () => new Set()).add(this);
-    return this;
+    return result;
   });
 }

@@ -42,6 +42,8 @@ function replaceClocks(): void {
     apply: (target) => new target(now()).toString(),
   });
   replaceProperties(Date, { now });
+  // Some builds of Node lack it.
+  if ("Temporal" in globalThis) replaceTemporalNow(now);
   replaceProperties(performance, { now: elapsed });
   Object.defineProperty(performance, "timeOrigin", { get: () => now() - Math.floor(elapsed()) });
   const bigint = (): bigint => BigInt(Math.round(elapsed() * 1e6));
@@ -50,6 +52,19 @@ function replaceClocks(): void {
     return [Math.floor(passed / 1e9), passed % 1e9];
   };
   replaceProperties(process, { hrtime: Object.assign(hrtime, { bigint }), uptime: () => elapsed() / 1000 });
+}
+
+function replaceTemporalNow(now: () => number): void {
+  type Zone = Temporal.TimeZoneLike;
+  const instant = (): Temporal.Instant => Temporal.Instant.fromEpochMilliseconds(now());
+  const zoned = (zone: Zone = Temporal.Now.timeZoneId()) => instant().toZonedDateTimeISO(zone);
+  replaceProperties(Temporal.Now, {
+    instant,
+    zonedDateTimeISO: zoned,
+    plainDateTimeISO: (zone?: Zone) => zoned(zone).toPlainDateTime(),
+    plainDateISO: (zone?: Zone) => zoned(zone).toPlainDate(),
+    plainTimeISO: (zone?: Zone) => zoned(zone).toPlainTime(),
+  });
 }
 
 /** Node fires a timer with a longer delay after one millisecond. */
