@@ -23,7 +23,7 @@ try {
     cwd: `${root}bench/porcupine`,
     stdio: ["ignore", "inherit", "inherit"],
   });
-  if (build.status !== 0) throw new Error("bench/porcupine cannot be built; it takes Go 1.22 or later");
+  if (build.status !== 0) throw new Error("bench/porcupine cannot be built; it takes Go 1.27 or later");
 
   const contenders = [
     {

@@ -2,7 +2,7 @@
 # make check   runs them and compares the counts; the broken twins must be found out
 # make spin    the verifiers by SPIN 6.5: bin/MODEL-spin-N, and bin/MODEL-spin-usual-N with the options that all use
 CC = gcc
-CFLAGS = -std=gnu11 -O3 -march=native -Wall -Wextra
+CFLAGS = -std=gnu23 -O3 -march=native -Wall -Wextra
 
 # The fastest set found for a full and exact search. NOREDUCE: there is one process, hence nothing to reduce, and a
 # state need not tell whether it is on the stack. NOCOMP: stores the state vector as it is. NO_RESIZE: states keep no

@@ -3,8 +3,10 @@
 import sys
 
 if __name__ == "__main__":
-    if sys.hexversion < 0x03090000:
-        sys.exit("the kit needs Python 3.9 or later, and " + sys.executable + " is " + sys.version.split()[0])
+    if sys.hexversion < 0x030E0000:
+        sys.exit(
+            "the kit needs Python 3.14 or later, and " + sys.executable + " is " + sys.version.split()[0]
+        )
 
     from muchado.launcher import launch
 

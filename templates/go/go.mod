@@ -1,3 +1,3 @@
 module example.com/replog
 
-go 1.22.0
+go 1.27.0

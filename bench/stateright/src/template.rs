@@ -1,6 +1,6 @@
 //! The twin of `templates/protocol/model.ts`, with one crash, for up to 4 terms and 4 requests.
 
-use crate::collections::{agree, Log, Set};
+use crate::collections::{Log, Set, agree};
 use stateright::{Model, Property};
 
 const NODES: u8 = 3;

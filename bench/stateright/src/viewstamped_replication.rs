@@ -1,6 +1,6 @@
 //! The twin of `viewstamped-replication.ts`, for up to 4 views and 4 requests.
 
-use crate::collections::{agree, Log, Set};
+use crate::collections::{Log, Set, agree};
 use stateright::{Model, Property};
 
 const REPLICAS: u8 = 3;

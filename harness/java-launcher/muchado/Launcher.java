@@ -25,7 +25,7 @@ final class Launcher {
     }
   }
 
-  /** From Java 25 on, {@code main} need not be static or have a parameter. */
+  /** A {@code main} need not be static or have a parameter. */
   private static void run(Class<?> type) throws ReflectiveOperationException {
     Method main = mainOf(type, String[].class);
     if (main == null) main = mainOf(type);

@@ -85,6 +85,6 @@ final class Internals {
   }
 
   private static RuntimeException unsupported(Exception why) {
-    return Failures.misuse("the kit needs an OpenJDK from 17 on, started by javaProgram: " + why);
+    return Failures.misuse("the kit needs an OpenJDK from 25 on, started by javaProgram: " + why);
   }
 }

@@ -1,7 +1,5 @@
 """Answers the calls of the protocol in docs/reference/harness-programs.md."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Reads classes and the fields of their objects, without running their code."""
 
-from __future__ import annotations
-
 import struct
 import sys
 from collections.abc import Iterator

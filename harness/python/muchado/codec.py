@@ -3,8 +3,6 @@
 What JSON has no form for becomes an object whose first key begins with `$`, as in `{"$tuple": [1, 2]}`.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import math

@@ -1,7 +1,5 @@
 """Describes all that is reachable from some objects, as lines of `path = value`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from enum import Enum
@@ -29,7 +27,7 @@ _LONG_PATH = 1000
 """Beyond so many characters, values have an identity too, because a frozen dataclass can contain itself."""
 
 _ANNOTATIONS = frozenset({"__annotate__", "__annotate_func__"})
-"""From Python 3.14 on, these functions compute annotations. They capture all bookkeeping of their class."""
+"""These functions compute annotations. They capture all bookkeeping of their class."""
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,5 @@
 """Words what has gone wrong: a failure of the node, or a mistake of the harness."""
 
-from __future__ import annotations
-
 import os
 import re
 import traceback

@@ -1,7 +1,5 @@
 """What a harness defines: its node, and what dumps leave out."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass

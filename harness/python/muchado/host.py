@@ -1,7 +1,5 @@
 """What a node can do to the world."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from copy import deepcopy
 from typing import Any

@@ -1,7 +1,5 @@
 """Starts a harness, either to list its files or to answer Muchado's calls."""
 
-from __future__ import annotations
-
 import base64
 import json
 import os
@@ -13,7 +11,15 @@ from typing import Any, BinaryIO
 from .calls import Calls
 from .failures import Misuse
 from .harness import Harness, served
-from .sources import code_files, is_installed, is_users, pin_sources, run_main, set_import_path
+from .sources import (
+    code_files,
+    is_installed,
+    is_users,
+    pin_sources,
+    resolve_lazy_imports,
+    run_main,
+    set_import_path,
+)
 from .watchdog import Watchdog
 from .world import replace_world
 
@@ -66,6 +72,7 @@ def _load(plan: Any) -> Harness:
     except SystemExit as ending:
         if ending.code:
             raise
+    resolve_lazy_imports()
     if Misuse.first is not None:
         sys.exit(Misuse.first)
     if len(served) != 1:

@@ -1,7 +1,5 @@
 """Watches the variables of modules and classes. All nodes of a process share them, and a crash does not clear them."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable, Iterator
 from itertools import zip_longest

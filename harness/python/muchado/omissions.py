@@ -1,7 +1,6 @@
 """What a harness leaves out of its dumps."""
 
-from __future__ import annotations
-
+import annotationlib
 import difflib
 import inspect
 import sys
@@ -87,9 +86,5 @@ def _likely_fields(cls: type) -> Iterator[str]:
 
 
 def _annotated_names(cls: type) -> Iterable[str]:
-    if sys.version_info >= (3, 14):
-        import annotationlib
-
-        # Plain `__annotations__` fails on a name that only a type checker imports.
-        return annotationlib.get_annotations(cls, format=annotationlib.Format.FORWARDREF)
-    return list(getattr(cls, "__annotations__", ()))
+    # Plain `__annotations__` fails on a name that only a type checker imports.
+    return annotationlib.get_annotations(cls, format=annotationlib.Format.FORWARDREF)

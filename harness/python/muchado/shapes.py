@@ -1,7 +1,5 @@
 """Takes one object apart, for the dump. This is all that the kit knows about the types of Python itself."""
 
-from __future__ import annotations
-
 import copyreg
 import functools
 import gc

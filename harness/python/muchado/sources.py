@@ -1,11 +1,11 @@
 """Loads the harness, and tells which files its code comes from."""
 
-from __future__ import annotations
-
 import os
 import site
 import sys
+import types
 from collections.abc import Iterator, Mapping
+from contextlib import suppress
 from functools import cache
 from importlib.machinery import PathFinder, SourceFileLoader, all_suffixes
 from types import CodeType, ModuleType
@@ -46,6 +46,20 @@ def users_modules() -> dict[str, ModuleType]:
         for name, module in sorted(sys.modules.items())
         if name not in _loaded_at_start and is_users(file_of(module) or "<none>")
     }
+
+
+def resolve_lazy_imports() -> None:
+    """Carries out each `lazy import` of the harness. Later, it would change a module that all nodes share."""
+    lazy = getattr(types, "LazyImportType", None)
+    done: set[str] = set()
+    while modules := {name: module for name, module in users_modules().items() if name not in done}:
+        done.update(modules)
+        for module in modules.values():
+            for name, value in list(object.__getattribute__(module, "__dict__").items()):
+                if type(value) is lazy:
+                    # The error recurs if a node uses the name.
+                    with suppress(Exception):
+                        setattr(module, name, getattr(module, name))
 
 
 def code_files() -> dict[str, str]:

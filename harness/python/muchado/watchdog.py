@@ -1,7 +1,5 @@
 """Names the function in which a call hangs, before Muchado gives up on the process."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -3,8 +3,6 @@
 This happens before the harness loads, so `from time import monotonic` gets the replacement too.
 """
 
-from __future__ import annotations
-
 import datetime
 import gc
 import os
@@ -94,7 +92,7 @@ def _replace_datetime(clock: Clock) -> None:
         return cls.fromtimestamp(clock.seconds(), tz)
 
     def utcnow(cls: type[datetime.datetime]) -> datetime.datetime:
-        return now(cls, datetime.timezone.utc).replace(tzinfo=None)
+        return now(cls, datetime.UTC).replace(tzinfo=None)
 
     def today(cls: type[datetime.date]) -> datetime.date:
         return cls.fromtimestamp(clock.seconds())

@@ -1,7 +1,7 @@
 //! What a node of a Paxos library reports.
 
 use serde::{Serialize, Serializer};
-use serde_json::{json, Value};
+use serde_json::{Value, json};
 
 /// The parts of a ballot, the most significant first, as in `vec![round, id]`. It is empty for no ballot.
 pub type PaxosBallot = Vec<u64>;

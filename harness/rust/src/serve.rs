@@ -33,7 +33,7 @@ fn outcome_of<N: Node>(line: &str, replay: &mut Replay<N>) -> Value {
 #[cfg(unix)]
 fn take_stdout() -> io::Result<impl Write> {
     use std::{ffi::c_int, fs::File, os::fd::AsFd};
-    extern "C" {
+    unsafe extern "C" {
         fn dup2(from: c_int, to: c_int) -> c_int;
     }
     let output = File::from(io::stdout().as_fd().try_clone_to_owned()?);

@@ -253,7 +253,7 @@ function isSame(bytes: Buffer, message: Message): boolean {
 
 /** Looks again and again until there is something, for some milliseconds. */
 async function within<T>(milliseconds: number, look: () => T | undefined): Promise<T | undefined> {
-  for (const end = Date.now() + milliseconds; Date.now() < end; ) {
+  for (const end = Date.now() + milliseconds; Date.now() < end;) {
     const found = look();
     if (found !== undefined) return found;
     await new Promise((resolve) => setTimeout(resolve, 5));

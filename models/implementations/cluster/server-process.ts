@@ -35,7 +35,7 @@ export function buildServer(
   ];
   const { status, stderr, error } = spawnSync(
     "cc",
-    ["-std=c11", "-D_GNU_SOURCE", "-O2", ...defines, "-o", server, ...files],
+    ["-std=c23", "-D_GNU_SOURCE", "-O2", ...defines, "-o", server, ...files],
     { encoding: "utf8" },
   );
   if (error) throw new Error(`the servers need a C compiler, and \`cc\` cannot be started: ${error.message}`);

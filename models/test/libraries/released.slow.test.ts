@@ -3,9 +3,10 @@
  * to the harnesses, each with the targets that ran it.
  */
 
+import { execFileSync } from "node:child_process";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { beforeAll, describe, expect, test, vi } from "vitest";
 import { folder, muchado } from "../../../src/app/cli/test/fixtures/command.ts";
 import { alternativeCertifiedDigests } from "../../../src/app/runner/old-formats/edited-harnesses.ts";
 import { getOrCreate } from "../../../src/base/get-or-create.ts";
@@ -88,6 +89,14 @@ function digestOf({ model, mutant }: CatalogEntry): string {
 }
 
 describe("a released certificate", () => {
+  // The digest of PySyncObj covers the optional packages that it finds.
+  beforeAll(() => {
+    if (lacksPip) return;
+    const empty = folder();
+    execFileSync("python3", ["-m", "venv", empty]);
+    vi.stubEnv("VIRTUAL_ENV", empty);
+  });
+
   test.for(harnesses)("of $name may have the digest in $file", ({ name, target, digest }, { skip }) => {
     skip(IS_SKIPPED[name.split("/")[0]!] ?? false);
     const today = digestOf(target);

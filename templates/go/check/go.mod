@@ -1,7 +1,7 @@
 // The harness is a module of its own, so that users of the library do not need Muchado.
 module example.com/replog/check
 
-go 1.22.0
+go 1.27.0
 
 require (
 	example.com/replog v0.0.0

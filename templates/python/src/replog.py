@@ -3,8 +3,6 @@
 It is a small Raft, in which the leader sends its whole log with each new entry.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Protocol

@@ -1,7 +1,5 @@
 """What the code of a client may import."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, Final, Protocol
 

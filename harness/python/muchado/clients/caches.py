@@ -3,8 +3,6 @@
 What a client adds to a cache ends with its process. So it reports its misses, and the first process fills them in.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,7 +1,5 @@
 """Looks at the stack to tell on whose behalf something happens."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Iterator

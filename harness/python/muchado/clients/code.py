@@ -1,7 +1,5 @@
 """Loads the file with the operations, and tells which files its code comes from."""
 
-from __future__ import annotations
-
 import ast
 import difflib
 import importlib
@@ -113,7 +111,7 @@ def _imported_names(path: str) -> Iterator[str]:
     try:
         with open(path, "rb") as source:
             tree = ast.parse(source.read())
-    except (SyntaxError, ValueError):
+    except SyntaxError, ValueError:
         return
     for node in ast.walk(tree):
         if isinstance(node, ast.Import):

@@ -3,8 +3,6 @@
 The guards catch mistakes, and are no sandbox: an extension in C can call the system without Python's knowledge.
 """
 
-from __future__ import annotations
-
 import _posixsubprocess
 import asyncio
 import contextlib

@@ -3,8 +3,6 @@
 Texts have one character for each byte (Latin-1).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from http.client import responses

@@ -1,7 +1,5 @@
 """Starts the process of clients, either to list the files of their code or to answer Muchado's replays."""
 
-from __future__ import annotations
-
 import base64
 import contextlib
 import gc

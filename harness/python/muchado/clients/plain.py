@@ -1,7 +1,5 @@
 """Turns results, notes and arguments into JSON that JavaScript reads without loss."""
 
-from __future__ import annotations
-
 import dataclasses
 import math
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """One client, from its start to its latest input. Inputs and outcomes are those of `hosts/client-host.ts`."""
 
-from __future__ import annotations
-
 import inspect
 import itertools
 import os

@@ -4,8 +4,6 @@ The threads are real, but only one runs at a time, and it goes on until it waits
 ready one that has waited longest. If none is ready, the client is idle and needs its next input.
 """
 
-from __future__ import annotations
-
 import _thread
 import math
 import sys

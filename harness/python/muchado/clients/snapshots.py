@@ -5,8 +5,6 @@ channel for the reply. A snapshot with one thread forks, and so can be used agai
 so a snapshot that has any goes on itself. A process ends when its channel is closed.
 """
 
-from __future__ import annotations
-
 import contextlib
 import json
 import os

@@ -1,8 +1,5 @@
 """Puts `threading` on the scheduler. Events, conditions, semaphores, queues and executors are built on its lock."""
 
-from __future__ import annotations
-
-import functools
 import itertools
 import queue
 import threading
@@ -58,8 +55,6 @@ def replace_threads() -> None:
     replace_attributes(threading, Lock=Lock, _allocate_lock=Lock, _CRLock=None)
     replace_attributes(threading, get_ident=_current_number, get_native_id=_current_number)
     replace_attributes(threading.Thread, start=_start, join=_join, is_alive=_is_alive)
-    # Up to Python 3.11, `cached_property` holds a lock while it computes.
-    replace_attributes(functools, RLock=threading.RLock)
     replace_attributes(queue, SimpleQueue=vars(queue)["_PySimpleQueue"])
     _number_futures()
 

@@ -4,8 +4,6 @@ All that lies above it is real: `http.client`, urllib3, requests, httpx, and bot
 them turns a cut connection or a timeout into its own exception, as it does in production.
 """
 
-from __future__ import annotations
-
 import errno
 import io
 import os
@@ -82,7 +80,7 @@ class MemorySocket:
         if answer["kind"] == "reply":
             return reply_bytes(answer["reply"], self._method)
         if answer["kind"] == "timeout" and self._timeout is not None:
-            raise socket.timeout("timed out")
+            raise TimeoutError("timed out")
         code = errno.ECONNRESET if answer["kind"] == "cut" else errno.ETIMEDOUT
         raise OSError(code, os.strerror(code))
 

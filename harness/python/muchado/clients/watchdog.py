@@ -1,7 +1,5 @@
 """Ends a client that does not come to rest after an input."""
 
-from __future__ import annotations
-
 import os
 import signal
 from signal import setitimer

@@ -4,8 +4,6 @@ A history counts the time of an input only if the client reads the clock, and an
 So an SDK gets the time that the client has last read, its ids are a sequence of their own, and its backoff is 0.
 """
 
-from __future__ import annotations
-
 import os
 import platform
 import queue

@@ -4,7 +4,7 @@ mod wire;
 
 use std::collections::BTreeMap;
 
-use muchado_node::{dump, json, Dump, Input, Node, Start, Value, World};
+use muchado_node::{Dump, Input, Node, Start, Value, World, dump, json};
 use replog::{Action, Replica};
 
 #[derive(Debug)]

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use omnipaxos::storage::{Entry, Snapshot};
-use omnipaxos::{util::LogEntry, ClusterConfig, OmniPaxos, ServerConfig};
+use omnipaxos::{ClusterConfig, OmniPaxos, ServerConfig, util::LogEntry};
 use omnipaxos_storage::memory_storage::MemoryStorage;
 use serde::{Deserialize, Serialize};
 

@@ -42,7 +42,7 @@ export interface GoProgramOptions {
   readonly folder: string | URL;
   /** Text to be replaced before the build, in that module or in one that it takes from a folder. The files stay as they are. */
   readonly replace?: readonly Replacement[];
-  /** Lets a node have goroutines and timers, as `docs/reference/harness-goroutines.md` describes. It needs Go 1.26 or later. */
+  /** Lets a node have goroutines and timers, as `docs/reference/harness-goroutines.md` describes. */
   readonly goroutines?: boolean;
   /** Further flags of `go build`, such as `["-tags=debug"]`. */
   readonly flags?: readonly string[];

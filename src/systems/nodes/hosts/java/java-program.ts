@@ -54,7 +54,7 @@ export interface JavaProgramOptions {
   readonly assumptions?: readonly string[];
 }
 
-/** The host for a harness on the JVM. It needs a JDK from 17 on, in JAVA_HOME or the PATH, and `mvn` if there is a `pom.xml`. */
+/** The host for a harness on the JVM. It needs a JDK from 25 on, in JAVA_HOME or the PATH, and `mvn` if there is a `pom.xml`. */
 export function javaProgram(options: JavaProgramOptions): Host {
   requireOptions("javaProgram", options, [
     "folder",

@@ -6,7 +6,7 @@ import { HostError } from "../host.ts";
 import { buildOnce, digestOfBuildInputs, runTool, sourceFilesBelow } from "../process/toolchain.ts";
 import { environmentForJvm } from "./jvm-options.ts";
 
-const OLDEST = 17;
+const OLDEST = 25;
 const ADVICE = `install a JDK from ${OLDEST} on, as from https://adoptium.net, and add it to PATH or set JAVA_HOME`;
 
 export class Jdk {

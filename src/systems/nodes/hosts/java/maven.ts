@@ -10,7 +10,7 @@ import { cacheClassPathEntry, filesBelow } from "./class-path.ts";
 import { cloneGitHistory, ENV_WITHOUT_GIT_HOOK, workTreeOf } from "./git-history.ts";
 import type { Jdk } from "./jdk.ts";
 
-const LIST_CLASS_PATH = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+const LIST_CLASS_PATH = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
 const LIST = join("target", "muchado-class-path");
 const SOURCE = /(^|[\\/])(src|\.mvn)[\\/]|(pom\.xml|\.java|\.kt|\.scala)$/;
 /** Plugins write these poms beside the real one, and only `mvnw` reads its wrapper. A checkout may well lack them. */

@@ -16,7 +16,7 @@ export const DETERMINISTIC_PYTHON_ENV = {
 };
 
 const IS_WINDOWS = process.platform === "win32";
-const ADVICE = "install Python 3.9 or later from https://www.python.org, or give the option interpreter";
+const ADVICE = "install Python 3.14 or later from https://www.python.org, or give the option interpreter";
 const ASK = "import json, sys; print(json.dumps([sys.executable, sys.version]))";
 
 export class PythonInterpreter {

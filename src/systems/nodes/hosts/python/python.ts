@@ -54,7 +54,7 @@ export interface PythonOptions {
   readonly assumptions?: readonly string[];
 }
 
-/** The host for a harness in Python. It needs CPython 3.9 or later. */
+/** The host for a harness in Python. It needs CPython 3.14 or later. */
 export function python(options: PythonOptions): Host {
   requireOptions("python", options, [
     "folder",
@@ -127,7 +127,7 @@ function prepareHarness(options: PythonOptions): BuiltProgram {
 
 /** The current kit goes on from the checkpoints of the released one: its dumps only leave out more of Python's own caches. */
 const KIT_DIGESTS = {
-  current: "4c090d8f0d559bc8eaad91e7b88db27491ac92f90f2cc0f1d42a8a5906a4a1a8",
+  current: "f87e7bd66d1afcd47f29295041ee5cda6fbf989ee4cbdbf0c9d1423af42e0291",
   released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
 };
 

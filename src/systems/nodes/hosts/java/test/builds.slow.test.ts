@@ -92,7 +92,7 @@ describe.skipIf(lacksJava)("a Java library", () => {
 const pom = (name: string, body: string): string => `<project>
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId><artifactId>${name}</artifactId><version>1</version>
-  <properties><maven.compiler.source>17</maven.compiler.source><maven.compiler.target>17</maven.compiler.target></properties>
+  <properties><maven.compiler.source>25</maven.compiler.source><maven.compiler.target>25</maven.compiler.target></properties>
   ${body}
 </project>`;
 

@@ -20,7 +20,7 @@ function placeOf(comment: string): string {
 test("without a JDK, a harness tells where to get one", () => {
   vi.stubEnv("PATH", folder);
   vi.stubEnv("JAVA_HOME", "");
-  expect(() => javaProgram(sum).prepare!()).toThrow(/`javac`, which was not found: install a JDK from 17 on/);
+  expect(() => javaProgram(sum).prepare!()).toThrow(/`javac`, which was not found: install a JDK from 25 on/);
   vi.unstubAllEnvs();
 });
 

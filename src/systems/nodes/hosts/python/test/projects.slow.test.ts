@@ -1,4 +1,4 @@
-import { execFileSync } from "node:child_process";
+import { execFileSync, spawnSync } from "node:child_process";
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
@@ -42,7 +42,7 @@ afterEach(() => void vi.unstubAllEnvs());
 test("without Python, a harness tells where to get it", () => {
   const root = projectOf(PROJECT);
   vi.stubEnv("PATH", root);
-  expect(() => hostIn(root).prepare!()).toThrow(/which was not found: install Python 3.9 or later/);
+  expect(() => hostIn(root).prepare!()).toThrow(/which was not found: install Python 3.14 or later/);
 });
 
 test("the digest of the Python support code is unchanged, so released checkpoints can be resumed", () => {
@@ -50,7 +50,21 @@ test("the digest of the Python support code is unchanged, so released checkpoint
   expect(pythonKitDigest(), advice).toBe("5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd");
 });
 
+const hasLazyImports = spawnSync("python3", ["-c", "lazy import os"]).status === 0;
+
 describe.skipIf(lacksPython)("a project in Python", () => {
+  test.runIf(hasLazyImports)("may import lazily, and its digest covers what it imports so", () => {
+    const main = harnessWith().replace("import raft", "lazy import raft, decimal, absent");
+    const root = projectOf({ ...PROJECT, "check/main.py": main });
+    const host = hostIn(root);
+    expect(termOf(host)).toBe(1);
+    expect(host.run(firing("decimal.Decimal(1)"))).toMatchObject({ observed: { term: 1 } });
+    expect(host.run(firing("absent.run()"))).toMatchObject({ failure: expect.stringContaining("absent") });
+    const { digest } = host.prepare!();
+    writeFiles(root, library("src", 2));
+    expect(hostIn(root).prepare!().digest).not.toBe(digest);
+  });
+
   test("runs in the environment of its option, or else the active one, or else the nearest", () => {
     const root = projectOf(PROJECT);
     for (const [term, name] of [".venv", "active", "chosen"].entries())
