@@ -13,7 +13,6 @@ from .omissions import Omissions
 from .shapes import (
     ATOMS,
     Parts,
-    cache_fields_of,
     is_hashed_by_address,
     is_value,
     items,
@@ -68,7 +67,7 @@ def _layout_of(cls: type, omissions: Omissions) -> _Layout:
         is_set=base in (set, frozenset),
         is_local=_is_local(cls),
         is_omitted=omissions.has_class(cls),
-        omitted_fields=omissions.fields_of(cls) | _ANNOTATIONS | cache_fields_of(cls),
+        omitted_fields=omissions.fields_of(cls) | _ANNOTATIONS,
     )
 
 

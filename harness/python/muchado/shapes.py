@@ -50,11 +50,6 @@ def _content(read: Callable[[Any], object]) -> Callable[[Any], Parts]:
     return lambda value: [(" (content)", read(value))]
 
 
-def cache_fields_of(cls: type) -> frozenset[str]:
-    """The fields in which Python keeps what only saves time. The first releases of 3.13 have one."""
-    return frozenset({"_method_cache"} if issubclass(cls, functools.singledispatchmethod) else ())
-
-
 def _cells_of(function: types.FunctionType) -> dict[str, types.CellType]:
     """What a function captures. The cache of `singledispatch` would look like state, although it only saves time."""
     cells = dict(zip(function.__code__.co_freevars, function.__closure__ or ()))

@@ -127,7 +127,7 @@ function prepareHarness(options: PythonOptions): BuiltProgram {
 
 /** The current kit goes on from the checkpoints of the released one: its dumps only leave out more of Python's own caches. */
 const KIT_DIGESTS = {
-  current: "f87e7bd66d1afcd47f29295041ee5cda6fbf989ee4cbdbf0c9d1423af42e0291",
+  current: "88c443841094eccc30d348351424cd0b4f4efcb2cc502cf51ce54fc17d67c37c",
   released: "5689d2139db10fcea06277b648cf6f19265d9f82a15ad5671112d18949205cbd",
 };
 
