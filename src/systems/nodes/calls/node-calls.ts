@@ -21,10 +21,11 @@ import {
   type Points,
   type Stored,
 } from "../hosts/host.ts";
-import { runHostAndValidate } from "./checked-run.ts";
+import { type CanonicalOutcome, runHostAndValidate } from "./checked-run.ts";
 import { outcomeMismatchError, stateLeakBetweenNodesError } from "./mismatch.ts";
 import { areSameOutcome, type CallOutcome, type NodeCallResult, nodeCallResultOf } from "./outcome.ts";
 import type { MemoizedNodeCallRunner } from "./shared-calls.ts";
+import { storedDigestsOf } from "./stored-digests.ts";
 import { TimerNameTracker } from "./timer-names.ts";
 import type { UnreadEntryFieldTracker } from "./unread-fields.ts";
 import {
@@ -46,7 +47,8 @@ export interface CachedNodeCall {
 
 /**
  * An entry of the journal. Besides calls, threads share that dropping has begun, which local states must keep a message, why
- * `symmetric` is false, what JSON has lost, new names of timers, and that a run has got through the script of its prepared start.
+ * `symmetric` is false, what JSON has lost, new names of timers, that a run has got through the script of its prepared start, and
+ * that the entries so far come from a checkpoint.
  */
 type Note =
   | CachedNodeCall
@@ -55,7 +57,8 @@ type Note =
   | { readonly asymmetry: string }
   | { readonly lost: string }
   | { readonly timers: FiredAndSetTimerNames }
-  | { readonly preparedAfterKeeps: number };
+  | { readonly preparedAfterKeeps: number }
+  | { readonly restored: number };
 
 export interface NodeHostingSetup {
   readonly host: Host;
@@ -85,6 +88,8 @@ export class NodeCallCache {
   readonly #origins = new Map<number, CachedNodeCall>();
   /** By message, the local states that ignore it but must not drop it. */
   readonly #kept = new Map<number, Set<number>>();
+  /** The local states that come from a checkpoint, and their digests there. The first real call asks for those. */
+  #restored: { readonly locals: readonly number[]; digests?: ReadonlyMap<string, string> } = { locals: [] };
   #drops = false;
   #asymmetry: string | undefined;
   /** The number of `keep` notes. The search is repeated after them and may no longer finish its script, so `isPrepared` is reset. */
@@ -248,6 +253,7 @@ export class NodeCallCache {
       else if ("lost" in note) this.lost.add(note.lost);
       else if ("timers" in note) this.timerNames.add(note.timers);
       else if ("preparedAfterKeeps" in note) this.#preparedAfterKeeps = note.preparedAfterKeeps;
+      else if ("restored" in note) this.#restored = { locals: [...this.#origins.keys()] };
       else if ("keep" in note) {
         this.#keeps++;
         for (const local of note.at) getOrCreate(this.#kept, note.keep, () => new Set()).add(local);
@@ -292,10 +298,20 @@ export class NodeCallCache {
     const { host, locals, inputs, count, unread } = this.nodes;
     const all = [...history, input].map((number) => toHostInput(inputs.decode(number)));
     const before = locals.decode(local);
-    const result = runHostAndValidate(host, all, count);
+    const result = this.#withStoredDigest(runHostAndValidate(host, all, count));
     unread?.check(before, all.at(-1)!, result);
     this.hasDump ||= "digest" in result && result.digest !== undefined;
     return this.noteLost(nodeCallResultOf(before, all.at(-1)!, result));
+  }
+
+  #withStoredDigest(result: CanonicalOutcome): CanonicalOutcome {
+    if ("failure" in result || result.digest === undefined) return result;
+    const restored = this.#restored;
+    restored.digests ??= storedDigestsOf(this.nodes, restored.locals, (local) =>
+      this.historyOf(local).map((input) => toHostInput(this.nodes.inputs.decode(input))),
+    );
+    const stored = restored.digests.get(result.digest);
+    return stored === undefined ? result : { ...result, digest: stored };
   }
 }
 

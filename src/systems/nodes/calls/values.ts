@@ -35,7 +35,7 @@ export type AddressedInput = Input & { readonly to?: number; readonly text?: str
 
 export class LocalStateType extends InternedType<LocalState> {
   /** The journal of calls is no part of any state. It is kept here because threads share a type's values, and checkpoints save them. */
-  readonly journal = new SharedJournal();
+  readonly journal: SharedJournal = new CallJournal();
 
   constructor() {
     super({ _host: { node: 0, stored: {} } }, MAX_INTERNED_VALUES, printLocalState);
@@ -58,6 +58,14 @@ export class SharedJournal extends InternedType<null> {
   override refill(count: number, length: number): void {
     super.refill(count, length);
     this.generation++;
+  }
+}
+
+/** Tells all threads where the entries of a checkpoint end. */
+class CallJournal extends SharedJournal {
+  override refill(count: number, length: number): void {
+    super.refill(count, length);
+    this.dictionary.numberOf(JSON.stringify({ restored: count }));
   }
 }
 

@@ -30,6 +30,15 @@ test.each([
   expect(resumed.stdout.includes("not checked: commit-grows")).toBe(["servers", "elector"].includes(name));
 });
 
+test("a checkpoint with the dumps of an older Node can be resumed in stages, and on two workers", async () => {
+  const first = "--resume checkpoints/servers.checkpoint --max-depth 4 --checkpoint later.checkpoint";
+  expect(await run(`check servers.ts ${first} --workers 2`)).toMatchObject({ exitCode: 2 });
+  expect(await run("check servers.ts --resume later.checkpoint --workers 2")).toMatchObject({
+    exitCode: 0,
+    stdout: expect.stringContaining("46 states, 69 steps, depth 5"),
+  });
+});
+
 test("a library's old certificate stays valid without the property commit-grows, until --certify adds it", async () => {
   const own = { cwd: folder(), environment };
   for (const file of ["servers.ts", "server.ts"]) cpSync(join(cwd, file), join(own.cwd, file));
