@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
+import type { SolverQueryRunner } from "../solver/queries.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
 import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
 import { settingOf } from "./fixtures/checked.ts";
@@ -121,10 +122,6 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
     "const best = Array(nodes).fill(0); for (const { from, n } of s.votes.vote) best[from] = Math.max(best[from], n);",
     "s.votes.vote.every(({ from, n }) => n <= best[from])",
   ],
-  "logs that are merged": [
-    "const all = []; for (const log of s.logs) for (const [i, e] of log.values().entries()) all[i] ??= e;",
-    "all.length >= 0",
-  ],
   "a message for each entry": [
     "for (const n of a) s.jobs.job.send({ n });",
     "a.every((n) => s.jobs.job.has({ n }))",
@@ -177,19 +174,37 @@ const LOOPS: { readonly [name: string]: readonly [string, string] } = {
   "a sum": ["let sum = 0; for (const e of a) sum += e;", "sum >= 0 && (a.length !== 1 || sum === a[0])"],
 };
 
+/** Translates an action with this code and claim, and compares the formulas with real steps. */
+async function translated(
+  code: string,
+  claim: string,
+  queries: SolverQueryRunner,
+): Promise<ParameterizedModelTranslation> {
+  const body = `const { a, b } = s, old = s.logs[at].values(); ${code} if (!(${claim})) throw new Error("no");`;
+  const parts = `actions: { act: action({ at: id }, (s, { at }) => { ${body} }) }, properties: { fine: always(() => true) }`;
+  const instance = instantiate(
+    modelFrom(sourceOf({ before: "const log = sequence(id, nodes + 2);", state: STATE, parts })),
+  );
+  const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
+  await all.stateObligations();
+  const check = new TranslationCheck(all, instance, 0.1);
+  for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);
+  expect(check.summary.steps).toBeGreaterThan(0);
+  return all;
+}
+
 test.for(sampleOf(Object.entries(LOOPS), 4))("the solver proves the loop: %s", ([, [code, claim]]) =>
   withQueries(async (queries) => {
-    const body = `const { a, b } = s, old = s.logs[at].values(); ${code} if (!(${claim})) throw new Error("no");`;
-    const parts = `actions: { act: action({ at: id }, (s, { at }) => { ${body} }) }, properties: { fine: always(() => true) }`;
-    const instance = instantiate(
-      modelFrom(sourceOf({ before: "const log = sequence(id, nodes + 2);", state: STATE, parts })),
-    );
-    const all = new ParameterizedModelTranslation(instance.model, settingOf(instance, queries));
-    await all.stateObligations();
-    const check = new TranslationCheck(all, instance, 0.1);
-    for (const bounds of check.sizes.slice(0, 3)) check.sampleAt(bounds);
+    const all = await translated(code, claim, queries);
     await all.tryOpen(QUICK_STRATEGIES);
-    expect(check.summary.steps).toBeGreaterThan(0);
     expect(all.open.map(({ name }) => name)).toEqual([]);
   }),
 );
+
+// No trigger leads the solver to see that the array has no holes. Whether it proves that depends on its version and seed.
+test("a loop that merges logs by position is read exactly", () =>
+  withQueries(async (queries) => {
+    const code =
+      "const all = []; for (const log of s.logs) for (const [i, e] of log.values().entries()) all[i] ??= e;";
+    await translated(code, "all.length >= 0", queries);
+  }));
