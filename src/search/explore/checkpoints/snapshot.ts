@@ -29,6 +29,7 @@ import {
   VIEW_COMPARISON_COUNT_KEY,
 } from "../properties/finding.ts";
 import type { IdGroup } from "../reduce/symmetry.ts";
+import { wordCountOf } from "../steps/words.ts";
 
 /** The small data of a snapshot. It is plain enough to be written as JSON. */
 export interface SnapshotHeader {
@@ -155,9 +156,9 @@ export function snapshotArraySinks(
   if (disk && 4 * words > disk.maxBytes) throw new SnapshotTooLarge(4 * words, "disk");
   control[SearchControlIndex.blocks] = blocks;
   const hasTuples = tuples.every(
-    ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= entries.length,
+    ({ entries, width }, i) => ((header.tuples?.[i] ?? 0) + 1) * width <= wordCountOf(entries),
   );
-  const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= arena.length);
+  const hasRoom = hasTuples && blocks <= fill.length && (disk || words <= wordCountOf(arena));
   if (!hasRoom || searchMemoryBytesUsed(memory) > maxBytes)
     throw new SnapshotTooLarge(searchMemoryBytesUsed(memory));
   const [small, [states, ...others]] = partsOf(header, memory, dictionariesOf(instance));

@@ -12,7 +12,7 @@
 import { reservableBytes } from "../../../base/address-space.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { InternedType } from "../../../modelling/schema/types/interned.ts";
-import { allocateSharedWords, CACHE_LINE_WORDS } from "../steps/words.ts";
+import { allocateSharedWords, CACHE_LINE_WORDS, wordCountOf } from "../steps/words.ts";
 import { wordsPerActivityRecord } from "../steps/worker-activity.ts";
 import { reserveTreeCompression } from "./folding.ts";
 import {
@@ -278,7 +278,7 @@ export function allocateStateBlock(
   const { control, fill, arena, kept } = memory;
   for (;;) {
     const block = Atomics.load(control, SearchControlIndex.blocks);
-    const hasRoom = block < fill.length && (block + 1) * STATES_PER_BLOCK * kept <= arena.length;
+    const hasRoom = block < fill.length && (block + 1) * STATES_PER_BLOCK * kept <= wordCountOf(arena);
     if (!hasRoom || searchMemoryBytesUsed(memory, interned) + bytesOfBlock(kept) > maxBytes) return -1;
     if (Atomics.compareExchange(control, SearchControlIndex.blocks, block, block + 1) === block) return block;
   }

@@ -1,6 +1,7 @@
 /** Reads and writes the file of a search on disk. A block never changes once it is written, so every thread may cache it. */
 
 import { readSync, writeSync } from "node:fs";
+import { wordCountOf } from "../steps/words.ts";
 import { STATES_PER_BLOCK } from "./search-memory.ts";
 import type { SpillFile } from "./spill-file.ts";
 
@@ -32,7 +33,7 @@ export class BlockCache {
     this.words = words;
     this.#disk = disk;
     this.#kept = kept;
-    this.#blocks = new Int32Array(Math.floor(words.length / (STATES_PER_BLOCK * kept))).fill(-1);
+    this.#blocks = new Int32Array(Math.floor(wordCountOf(words) / (STATES_PER_BLOCK * kept))).fill(-1);
   }
 
   /**

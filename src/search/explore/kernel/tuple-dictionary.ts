@@ -5,7 +5,7 @@
  * needs no synchronization. A worker that adds a tuple claims only its slot.
  */
 
-import { allocateSharedWords, CACHE_LINE_WORDS } from "../steps/words.ts";
+import { allocateSharedWords, CACHE_LINE_WORDS, wordCountOf } from "../steps/words.ts";
 
 export interface TupleDictionary {
   /** Words of a tuple. */
@@ -132,7 +132,7 @@ export function reindexTuples(store: TupleDictionary, count: number, bytes: numb
 
 function isFull(store: TupleDictionary): boolean {
   const count = countTuples(store);
-  return count > FULL * slotsOf(store) || (count + MAX_WORKERS) * store.width > store.entries.length;
+  return count > FULL * slotsOf(store) || (count + MAX_WORKERS) * store.width > wordCountOf(store.entries);
 }
 
 /** Whether the slots should grow before more tuples are added. */

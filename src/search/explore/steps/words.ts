@@ -21,6 +21,9 @@ export function allocateSharedWords(words: number): Int32Array {
   return new Int32Array(new SharedArrayBuffer(reserved), 0, words);
 }
 
+/** The length of an array that may have 2^31 words or more. Node 26's optimized code can take its `length` for negative. */
+export const wordCountOf = (words: Int32Array): number => words.byteLength / 4;
+
 /**
  * The distance in words between values that different threads write, which avoids false sharing. Cache lines have 64
  * bytes, and some processors fetch two at once.
