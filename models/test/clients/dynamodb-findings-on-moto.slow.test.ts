@@ -8,13 +8,14 @@ import {
   serveOnLoopback,
   startDynamoDbProxy,
 } from "../../../src/systems/clients/test/fixtures/loopback.ts";
-import { lacksMoto, type MotoServer, startMoto } from "../../../src/systems/clients/test/fixtures/moto.ts";
+import { type MotoServer, startMoto } from "../../../src/systems/clients/test/fixtures/moto.ts";
 import {
   buildPlainClient,
   type PlainClient,
 } from "../../../src/systems/clients/test/fixtures/plain-client.ts";
 import { plainPythonClient } from "../../../src/systems/clients/test/fixtures/plain-python-client.ts";
 import { sdkClientAt } from "../../../src/systems/clients/test/fixtures/sdk.ts";
+import { lacksPip } from "../../../src/systems/nodes/hosts/python/test/fixtures/python.ts";
 import { isLong } from "../../../src/test/fixtures/tiers.ts";
 
 const PAY_IN_TYPESCRIPT = "models/clients/powertools-js/pay.client.ts";
@@ -68,7 +69,7 @@ async function endsAfterLostGrant(LOCK_KIND: string): Promise<string[]> {
   return [await runJob(proxy), await runJob(moto.endpoint)];
 }
 
-describe.skipIf(!isLong || lacksMoto)("without Muchado", () => {
+describe.skipIf(!isLong || lacksPip)("without Muchado", () => {
   beforeAll(async () => {
     moto = await startMoto();
   });

@@ -1,9 +1,10 @@
 import { expect, onTestFinished, test } from "vitest";
 import { Random } from "../../../base/random.ts";
 import { isLong, TEST_SEED } from "../../../test/fixtures/tiers.ts";
+import { lacksPip } from "../../nodes/hosts/python/test/fixtures/python.ts";
 import { dynamodb } from "../services/dynamodb/dynamodb.ts";
 import { comparableAnswer } from "./fixtures/dynamodb-answers.ts";
-import { lacksMoto, startMoto } from "./fixtures/moto.ts";
+import { startMoto } from "./fixtures/moto.ts";
 import { MOTO_DIFFERENCES } from "./fixtures/moto-dynamodb-differences.ts";
 import {
   type DynamoDbRequest,
@@ -26,7 +27,7 @@ const EXPECTED_OUTCOMES = [
   "CreateTable ResourceInUseException",
 ];
 
-test.skipIf(lacksMoto)("the service answers random requests of the real SDK as moto does", async () => {
+test.skipIf(lacksPip)("the service answers random requests of the real SDK as moto does", async () => {
   const server = await startMoto();
   onTestFinished(server.stop);
   const moto = sdkClientAt("dynamodb", server.endpoint);

@@ -3,8 +3,9 @@ import { buffer } from "node:stream/consumers";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { Random } from "../../../base/random.ts";
 import { isLong, TEST_SEED } from "../../../test/fixtures/tiers.ts";
+import { lacksPip } from "../../nodes/hosts/python/test/fixtures/python.ts";
 import { type S3View, s3 } from "../services/s3/s3.ts";
-import { lacksMoto, type MotoServer, startMoto } from "./fixtures/moto.ts";
+import { type MotoServer, startMoto } from "./fixtures/moto.ts";
 import {
   FIRST_BUCKETS,
   randomS3Command,
@@ -123,7 +124,7 @@ function kindsOf({ command, input, isStreamed }: SdkCommand): string[] {
   return [command, ...fields.map((field) => `${command} ${field}`)];
 }
 
-describe.skipIf(lacksMoto)("the S3 service", () => {
+describe.skipIf(lacksPip)("the S3 service", () => {
   let moto: MotoServer;
   beforeAll(async () => {
     moto = await startMoto();
