@@ -8,13 +8,7 @@ import { xorshift128plus } from "pure-rand/generator/xorshift128plus";
 
 /** The options of `fc.assert`, with shorthands for its plugins. Times are in milliseconds. */
 export interface RunnerOptions extends Omit<fc.Parameters<unknown>, "randomType"> {
-  readonly randomType?:
-    | NonNullable<fc.Parameters["randomType"]>
-    | "congruential"
-    | "congruential32"
-    | "mersenne"
-    | "xoroshiro128plus"
-    | "xorshift128plus";
+  readonly randomType?: NonNullable<fc.Parameters["randomType"]> | keyof typeof GENERATORS;
   /** A run fails if it takes longer. */
   readonly timeout?: number;
   readonly skipAllAfterTimeLimit?: number;
