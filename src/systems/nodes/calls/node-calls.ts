@@ -159,12 +159,12 @@ export class NodeCallCache {
    * the failure, for example by a set-up that works only once.
    */
   confirmAlone(history: readonly number[], call: CachedNodeCall): void {
-    const { host, locals, inputs } = this.nodes;
+    const { host, locals } = this.nodes;
     const { node, failure } = locals.decode(call.next)._host;
     if (failure !== undefined) host.endProcess?.();
     this.confirm(history, call);
     if (failure === undefined) return;
-    const given = [...history, call.input].map((input) => toHostInput(inputs.decode(input)));
+    const given = this.#hostInputs([...history, call.input]);
     if (runWithoutBuiltInGuards(() => host.succeedsAlone?.(given)))
       throw stateLeakBetweenNodesError(node, failure);
   }
@@ -295,8 +295,8 @@ export class NodeCallCache {
   }
 
   #run(local: number, history: readonly number[], input: number): NodeCallResult {
-    const { host, locals, inputs, count, unread } = this.nodes;
-    const all = [...history, input].map((number) => toHostInput(inputs.decode(number)));
+    const { host, locals, count, unread } = this.nodes;
+    const all = this.#hostInputs([...history, input]);
     const before = locals.decode(local);
     const result = this.#withStoredDigest(runHostAndValidate(host, all, count));
     unread?.check(before, all.at(-1)!, result);
@@ -304,11 +304,15 @@ export class NodeCallCache {
     return this.noteLost(nodeCallResultOf(before, all.at(-1)!, result));
   }
 
+  #hostInputs(numbers: readonly number[]): Input[] {
+    return numbers.map((number) => toHostInput(this.nodes.inputs.decode(number)));
+  }
+
   #withStoredDigest(result: CanonicalOutcome): CanonicalOutcome {
     if ("failure" in result || result.digest === undefined) return result;
     const restored = this.#restored;
     restored.digests ??= storedDigestsOf(this.nodes, restored.locals, (local) =>
-      this.historyOf(local).map((input) => toHostInput(this.nodes.inputs.decode(input))),
+      this.#hostInputs(this.historyOf(local)),
     );
     const stored = restored.digests.get(result.digest);
     return stored === undefined ? result : { ...result, digest: stored };
