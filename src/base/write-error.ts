@@ -26,7 +26,7 @@ export class WriteError extends Error {
 export function writeFailureOf(error: unknown): WriteFailure {
   if (error instanceof WriteError) return error.failure;
   const { code, errno, syscall, path, message } = Object(error) as Partial<NodeJS.ErrnoException>;
-  // Node 20 has no name for this error.
+  // Node has no name for this error.
   const isOverQuota = errno === -constants.errno.EDQUOT;
   // Linux also answers ENOSPC when too many files are watched.
   const isDiskFull = isOverQuota || ((code === "ENOSPC" || code === "EFBIG") && syscall !== "watch");

@@ -228,7 +228,7 @@ export function indexBitsFor(states: number): number {
   return Math.ceil(Math.log2(states + 1));
 }
 
-/** A memory in the form that is sent to another thread. A view of more than 4 GiB would arrive truncated (Node 20). */
+/** A memory in the form that is sent to another thread. A view of more than 4 GiB would arrive truncated. */
 export type MemoryBuffers = BuffersOf<SearchMemory>;
 
 type Extent = Pick<ArrayBufferView, "buffer" | "byteLength">;

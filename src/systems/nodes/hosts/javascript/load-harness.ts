@@ -82,7 +82,7 @@ async function finishLoading(): Promise<void> {
   }
 }
 
-/** Gives CommonJS modules the code of `insert-introspection.ts`. Node 20 has no public hook for `require`.  @returns their files so far */
+/** Gives CommonJS modules the code of `insert-introspection.ts`. No public hook sees their exports.  @returns their files so far */
 function revealRequired(revealed: InstrumentationSetup): readonly string[] {
   const files: string[] = [];
   const prototype = Module.prototype as unknown as {
