@@ -63,7 +63,7 @@ export function planIdSwap(ids: IdPermutationEffect, a: number, b: number): IdSw
     } else if (!(type instanceof MutableSetType) || type.sparse !== undefined) {
       const codes = type instanceof MutableSetType ? type.sparse! : type;
       rewrites.push((unit, words) =>
-        codes.replaceSource(words, from, to, (code) => (map ? applyCodeMapSource(unit, map, code) : code)),
+        codes.replaceSource(words, from, to, (code) => (map ? valueMapLookupSource(unit, map, code) : code)),
       );
     } else if (typeof map === "function") {
       const renamed = (value: unknown): unknown => ids.valuesOf(leaf)!.rename(value, image);
@@ -114,7 +114,7 @@ function rewriteOf(
 ): IdSwapPlan["rewrites"][number] {
   const mask = 2 ** type.bits - 1;
   return (unit, words) => {
-    const renamed = applyCodeMapSource(unit, map, `((${words}[${from.word}] >>> ${from.shift}) & ${mask})`);
+    const renamed = valueMapLookupSource(unit, map, `((${words}[${from.word}] >>> ${from.shift}) & ${mask})`);
     return `w[${to.word}] = (w[${to.word}] & ${~(mask << to.shift)}) | (${renamed} << ${to.shift});`;
   };
 }
@@ -140,7 +140,7 @@ export function tabulateCodeMap(type: Scalar<unknown>, compute: (code: number) =
 }
 
 /** Source of an expression that applies a map to `code`, itself a source. */
-export function applyCodeMapSource(unit: GeneratedCodeUnit, map: ValueCodeMap, code: string): string {
+export function valueMapLookupSource(unit: GeneratedCodeUnit, map: ValueCodeMap, code: string): string {
   const name = unit.bind(map, "map");
   return typeof map === "function" ? `${name}(${code})` : `${name}[${code}]`;
 }

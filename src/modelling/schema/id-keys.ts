@@ -13,11 +13,11 @@ import type { GeneratedCodeUnit } from "./drafts/code-unit.ts";
 import type { BitPosition } from "./drafts/layout.ts";
 import { Scalar } from "./drafts/type.ts";
 import {
-  applyCodeMapSource,
   canTabulateCodes,
   permutedCodeTable,
   tabulateCodeMap,
   type ValueCodeMap,
+  valueMapLookupSource,
 } from "./exchange.ts";
 import type { SchemaLeaf } from "./leaves.ts";
 import type { IdPermutationEffect, ValueIdRenamer } from "./moved-ids.ts";
@@ -266,7 +266,7 @@ function pieceWithTable({ type, address }: SchemaLeaf, table: Int32Array): IdSor
 /** A hash of a leaf's value or elements. */
 function digestOf({ type, address }: SchemaLeaf, hashes: ValueCodeMap): IdSortKeyDigest {
   const source = (unit: GeneratedCodeUnit): string => {
-    const hash = (code: string): string => applyCodeMapSource(unit, hashes, code);
+    const hash = (code: string): string => valueMapLookupSource(unit, hashes, code);
     if (!(type instanceof Scalar))
       return (type instanceof MutableSetType ? type.sparse! : type).sumSource("w", address, hash);
     const { word, shift } = address as BitPosition;

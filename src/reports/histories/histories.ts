@@ -60,5 +60,5 @@ export function historyBatchJson({ tool, exitCode, answers }: HistoriesAnswer): 
 }
 
 /** The document of a history as text, with a final newline. Integers that JSON readers would round are written as strings. */
-export const historyDocumentJson = (document: object): string =>
+export const stringifyHistoryDocument = (document: object): string =>
   `${JSON.stringify(document, (_, value: unknown) => (typeof value === "bigint" ? String(value) : value), 2)}\n`;

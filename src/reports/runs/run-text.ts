@@ -1,5 +1,5 @@
 /**
- * The module `report` turns results into text and documents. It writes to no stream or file itself: its functions return strings
+ * The part `reports` turns results into text and documents. It writes to no stream or file itself: its functions return strings
  * or plain data, which the caller prints or stores.
  *
  * This file formats a run for a terminal: the verdict first, then its reasons, then the command that repeats the run. It takes

@@ -12,8 +12,8 @@ import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { dirname } from "node:path";
 import type {
   SearchSnapshot,
-  SnapshotArraySink,
   SnapshotHeader,
+  SnapshotRestoreTarget,
 } from "../../../search/explore/checkpoints/snapshot.ts";
 import { UsageError } from "../process/usage-error.ts";
 import type { ExternalInputDigest } from "./input.ts";
@@ -180,7 +180,7 @@ export class CheckpointReader {
   }
 
   /** Reads the stored parts into `parts`, in order.  @throws UsageError if they are damaged. */
-  fill(parts: readonly SnapshotArraySink[]): void {
+  fill(parts: readonly SnapshotRestoreTarget[]): void {
     if (parts.map(({ byteLength }) => byteLength).join() !== this.#bytes.join()) this.#refuse(NOT_WHOLE);
     const file = this.#open();
     try {
@@ -232,7 +232,7 @@ const NOT_WHOLE = "the checkpoint is cut short or damaged; nothing in it is used
 
 function elementsOf(
   { buffer, byteOffset, byteLength }: Uint8Array,
-  { BYTES_PER_ELEMENT }: SnapshotArraySink,
+  { BYTES_PER_ELEMENT }: SnapshotRestoreTarget,
 ): Int32Array | Uint16Array {
   const length = byteLength / BYTES_PER_ELEMENT;
   return BYTES_PER_ELEMENT === 4

@@ -1,6 +1,6 @@
 /** Gives the checks of linearizability and of transaction isolation one interface. */
 
-import { historyDocumentJson } from "../../../reports/histories/histories.ts";
+import { stringifyHistoryDocument } from "../../../reports/histories/histories.ts";
 import { type HistoryCheckResult, historyDocument } from "../../../reports/histories/history-document.ts";
 import { type HistoryTextOptions, historyReportText } from "../../../reports/histories/history-text.ts";
 import { isolationDocument } from "../../../reports/histories/isolation-document.ts";
@@ -92,7 +92,7 @@ async function objectJudge(
         const limit = isInterrupted ? "interrupted" : judgement.limit;
         const answer = { ...about, specification: name, judgement, limit } as const;
         return options === undefined
-          ? historyDocumentJson(historyDocument(answer))
+          ? stringifyHistoryDocument(historyDocument(answer))
           : historyReportText(answer, options);
       },
     };
@@ -112,7 +112,7 @@ function isolationJudge(level: IsolationLevel, initial: Value): HistoryChecker {
         const limit = isInterrupted ? "interrupted" : judgement.limit;
         const answer = { ...about, judgement, limit } as const;
         return options === undefined
-          ? historyDocumentJson(isolationDocument(answer))
+          ? stringifyHistoryDocument(isolationDocument(answer))
           : isolationReportText(answer, options);
       },
     };

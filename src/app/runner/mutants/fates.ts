@@ -13,7 +13,7 @@ export interface MutantSearch {
 export type MutantJudgement = Pick<GeneratedMutant, "fate" | "caught" | "cutOff">;
 
 /** A mutant that survives here is still to be tried at larger bounds. */
-export function judgeMutantAtOwnBounds(
+export function mutantFateAtOwnBounds(
   attempts: readonly MutantSearch[],
   result: MutantTrialResult | undefined,
 ): MutantJudgement {
@@ -23,7 +23,7 @@ export function judgeMutantAtOwnBounds(
   return judgeUncaught(attempts, result);
 }
 
-export function judgeMutantAtLargerBounds(
+export function mutantFateAtLargerBounds(
   attempts: readonly MutantSearch[],
   result: MutantTrialResult | undefined,
   { isDormant }: { readonly isDormant: boolean },

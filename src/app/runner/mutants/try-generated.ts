@@ -19,11 +19,11 @@ import type { ProgressDisplay } from "../run/progress.ts";
 import { wholeMachineResources } from "../run/run-context.ts";
 import { isTheoremLoadArguments } from "../targets/model-digest.ts";
 import {
-  judgeMutantAtLargerBounds,
-  judgeMutantAtOwnBounds,
   killingCheckOf,
   type MutantJudgement,
   type MutantSearch,
+  mutantFateAtLargerBounds,
+  mutantFateAtOwnBounds,
 } from "./fates.ts";
 import { largerBounds } from "./larger-bounds.ts";
 import type { ListedMutant, MutantList } from "./list-mutants.ts";
@@ -186,12 +186,12 @@ class Trials {
     const judged = new Map<ListedMutant, MutantJudgement>();
     for (const [i, mutant] of listed.entries())
       if (results[i]?.kind !== "invalid")
-        judged.set(mutant, judgeMutantAtOwnBounds(reaching(mutant, own), results[i]));
+        judged.set(mutant, mutantFateAtOwnBounds(reaching(mutant, own), results[i]));
     const passing = listed.filter((mutant) => judged.get(mutant)?.fate === "survives");
     const { beyond, failingBeyond } = await this.#tryTarget(passing.length > 0 ? this.#beyond() : []);
     const further = await tryMutants(passing, beyond, "mutants tried at larger bounds");
     for (const [i, mutant] of passing.entries())
-      judged.set(mutant, judgeMutantAtLargerBounds(reaching(mutant, beyond), further[i], mutant));
+      judged.set(mutant, mutantFateAtLargerBounds(reaching(mutant, beyond), further[i], mutant));
     const mutants = [...judged].map(([{ shown }, judgement]) => ({ ...shown, ...judgement }));
     return { mutants, ...(failingBeyond.length > 0 && { failingBeyond }) };
   }

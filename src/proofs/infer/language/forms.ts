@@ -17,7 +17,7 @@ import {
   SequenceType,
 } from "../../../modelling/schema/types/values.ts";
 import type { FormulaOverBounds } from "./expression.ts";
-import type { InstancesAtNearbyBounds, ValuesAtNearbyBounds } from "./formulas.ts";
+import type { ModelAtNearbyBounds, ValuesAtNearbyBounds } from "./formulas.ts";
 
 export interface ParametricNumberType {
   readonly kind: "number";
@@ -72,7 +72,7 @@ export type ParametricType =
 const OTHER: ParametricType = { kind: "other" };
 
 export function parametricNumberType(
-  nearby: InstancesAtNearbyBounds,
+  nearby: ModelAtNearbyBounds,
   low: number,
   highs: ValuesAtNearbyBounds,
   prefix?: string,
@@ -86,7 +86,7 @@ export function parametricNumberType(
 /** @param types one type, as it is at each of the nearby sizes */
 export function parametricTypeOf(
   types: readonly (AnySchemaType | undefined)[],
-  nearby: InstancesAtNearbyBounds,
+  nearby: ModelAtNearbyBounds,
 ): ParametricType {
   const [type] = types;
   if (type === undefined || types.some((other) => other?.constructor !== type.constructor)) return OTHER;

@@ -16,11 +16,11 @@ export function compileFormulaOverBounds(text: string, bounds: readonly string[]
 const BOUND_OFFSETS = [6, 3, 2, 1, -1];
 const DIVISORS = [1, 2, 3];
 
-/** A number of the model, with one value for each of the {@link InstancesAtNearbyBounds.instances}. */
+/** A number of the model, with one value for each of the {@link ModelAtNearbyBounds.instances}. */
 export type ValuesAtNearbyBounds = readonly (number | undefined)[];
 
 /** The model at its given bounds and at nearby ones, from which formulas for its numbers are fitted. */
-export class InstancesAtNearbyBounds {
+export class ModelAtNearbyBounds {
   /** The first one has the given bounds, and each other one differs from it in one bound. */
   readonly instances: readonly Instance[];
   readonly free: readonly string[];

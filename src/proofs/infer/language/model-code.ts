@@ -5,7 +5,7 @@ import { getOrCreate } from "../../../base/get-or-create.ts";
 import { childrenOf } from "../../../base/javascript/syntax-tree.ts";
 import type { Instance } from "../../../modelling/model/instance.ts";
 import type { FormulaOverBounds } from "./expression.ts";
-import { boundIdentifier, compileFormulaOverBounds, type InstancesAtNearbyBounds } from "./formulas.ts";
+import { boundIdentifier, compileFormulaOverBounds, type ModelAtNearbyBounds } from "./formulas.ts";
 import { lastAccessedName, type ModelFunction, modelFunctionsOf } from "./model-functions.ts";
 
 export interface MinedArithmeticFormula {
@@ -27,7 +27,7 @@ export interface MinedModelArithmetic {
   readonly hasFirst: boolean;
 }
 
-export function mineModelArithmetic(nearby: InstancesAtNearbyBounds): MinedModelArithmetic {
+export function mineModelArithmetic(nearby: ModelAtNearbyBounds): MinedModelArithmetic {
   const all = new Map<Instance, ModelFunction[]>();
   const functionsAt = (instance: Instance): ModelFunction[] =>
     getOrCreate(all, instance, () => modelFunctionsOf(instance));
@@ -58,14 +58,14 @@ interface FunctionContext {
 }
 
 class ArithmeticCollector {
-  readonly #bounds: InstancesAtNearbyBounds["free"];
+  readonly #bounds: ModelAtNearbyBounds["free"];
   readonly #tests = new Map<string, MinedArithmeticFormula>();
   readonly #functions = new Map<string, MinedArithmeticFormula>();
   readonly #ordered = new Set<string>();
   readonly #offsets: number[] = [];
   #hasFirst = false;
 
-  constructor(bounds: InstancesAtNearbyBounds["free"]) {
+  constructor(bounds: ModelAtNearbyBounds["free"]) {
     this.#bounds = bounds;
   }
 

@@ -12,7 +12,7 @@ import {
   parametricTypeOf,
   parametricTypesIn,
 } from "./forms.ts";
-import { compileFormulaOverBounds, InstancesAtNearbyBounds, type ValuesAtNearbyBounds } from "./formulas.ts";
+import { compileFormulaOverBounds, ModelAtNearbyBounds, type ValuesAtNearbyBounds } from "./formulas.ts";
 import { type MinedArithmeticFormula, type MinedModelArithmetic, mineModelArithmetic } from "./model-code.ts";
 import { type AdoRefinement, adoRefinementOf } from "./refinement.ts";
 
@@ -56,7 +56,7 @@ export class InferenceVocabulary {
   readonly refinement: AdoRefinement | undefined;
   /** `$ + 1`, and the like for each other number that the model adds or subtracts. */
   readonly offsets: readonly FormulaOverBounds[];
-  readonly #nearby: InstancesAtNearbyBounds;
+  readonly #nearby: ModelAtNearbyBounds;
   readonly #code: MinedModelArithmetic;
   readonly #limits: readonly Limit[];
   /** The numbers in fields and parameters, by name. */
@@ -64,7 +64,7 @@ export class InferenceVocabulary {
 
   constructor(instance: Instance, scope: ProofScope) {
     const { free } = scope;
-    const nearby = new InstancesAtNearbyBounds(instance, free);
+    const nearby = new ModelAtNearbyBounds(instance, free);
     const { instances } = nearby;
     this.free = free;
     this.#nearby = nearby;
@@ -244,7 +244,7 @@ function thresholdOf({ formula }: MinedArithmeticFormula, { bounds }: Instance):
   return undefined;
 }
 
-function hintsOf(nearby: InstancesAtNearbyBounds): HintSignature[] {
+function hintsOf(nearby: ModelAtNearbyBounds): HintSignature[] {
   const all = nearby.instances.map((instance) => systemOf(instance)!.hints ?? {});
   return Object.entries(all[0]!).map(([name, { of = [], is }]) => ({
     name,

@@ -51,7 +51,7 @@ import {
 } from "../values/value.ts";
 import { isRoundTree, methodAtAdoPosition, previousAdoPosition } from "./rules.ts";
 
-export class SymbolicAdoBranches {
+export class SymbolicBranchMethods {
   readonly #program: SymbolicValueLifter;
 
   constructor(program: SymbolicValueLifter) {

@@ -3,7 +3,7 @@
 import type { Assignments } from "../../../modelling/model/assignments.ts";
 import type { Model } from "../../../modelling/model/model.ts";
 import type { AnySchemaType } from "../../../modelling/schema/drafts/type.ts";
-import type { SymbolicAdoBranches } from "../ado/branches.ts";
+import type { SymbolicBranchMethods } from "../ado/branches.ts";
 import { symbolicItemsOf } from "../code/lists.ts";
 import { readNamedMember } from "../code/members.ts";
 import type { SymbolicValueLifter } from "../code/program.ts";
@@ -97,7 +97,7 @@ export class SymbolicSystem {
   readonly arbitrary = new SymbolicStore(arbitraryStateTerms);
   /** The state before `init`. */
   readonly fresh = new SymbolicStore((leaf) => leaf.initial());
-  readonly branches: SymbolicAdoBranches;
+  readonly branches: SymbolicBranchMethods;
   readonly #program: SymbolicValueLifter;
   readonly #parts: SymbolicRecord;
   readonly #rootOfModel: StateLayoutNode;

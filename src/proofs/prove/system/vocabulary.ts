@@ -11,7 +11,7 @@ import { forget } from "../../../modelling/schema/types/record.ts";
 import { branch } from "../../../specifications/ado/ado-r.ts";
 import { adoOptionsOf, adoSpecification, matchesBranch } from "../../../specifications/refine/refines-ado.ts";
 import { withHistoryVariables } from "../../../specifications/refine/with-history.ts";
-import { SymbolicAdoBranches } from "../ado/branches.ts";
+import { SymbolicBranchMethods } from "../ado/branches.ts";
 import { SymbolicValueLifter } from "../code/program.ts";
 import { FALSE, literal, ONE, Term } from "../logic/term.ts";
 import {
@@ -165,7 +165,7 @@ const REAL: { readonly [name: string]: unknown } = {
 /** A program in which the engine's functions have their symbolic forms. */
 export function createSymbolicProgram(): {
   readonly program: SymbolicValueLifter;
-  readonly branches: SymbolicAdoBranches;
+  readonly branches: SymbolicBranchMethods;
 } {
   const known = (real: object): Value => {
     const options = adoOptionsOf(real);
@@ -176,7 +176,7 @@ export function createSymbolicProgram(): {
     return byReal.get(real) ?? toSymbolicType(real, (inner) => program.valueOf(inner));
   };
   const program = new SymbolicValueLifter(known);
-  const branches = new SymbolicAdoBranches(program);
+  const branches = new SymbolicBranchMethods(program);
   const byReal = new Map<unknown, Value>([
     ...[...SYMBOLIC_TYPE_CONSTRUCTORS, ...DECLARING, ...EXPORTS].map(
       ([name, value]) => [REAL[name], value] as const,

@@ -19,7 +19,7 @@ const modelWith = (statements: string, before = "") =>
     }),
   );
 
-describe("the check of a translation", () => {
+describe("the comparison of a model's code with its formulas", () => {
   test.for(
     sampleOf(
       [
@@ -40,7 +40,7 @@ describe("the check of a translation", () => {
     expect(summary.untaken.length).toBeLessThan(summary.branches / 10);
   });
 
-  test("tries the least size, and both sides of a number that is compared with a bound", async () => {
+  test("tries the least bounds, and those on both sides of a threshold in the code", async () => {
     const { sizes } = await checked(instantiate(modelWith("s.isOn = 3 * nodes > 1000;")), { sizes: 0 });
     expect(sizes).toEqual(expect.arrayContaining([{ nodes: 2 }, { nodes: 333 }, { nodes: 334 }]));
   });

@@ -44,14 +44,14 @@ function hypothesesOf(chain: readonly Obligation[], claim: string) {
   };
 }
 
-describe("the chain of obligations", () => {
+describe("the order of a proof's obligations", () => {
   test("lets a step property assume all next-state conjuncts, and a conjunct only the earlier ones", () => {
     const chain = chainOf(counters, "move", {});
     expect(hypothesesOf(chain, "shifts")).toEqual({ always: ["a", "b", "c"], ahead: ["a'", "b'", "c'"] });
     expect(hypothesesOf(chain, "b").ahead).toEqual(["a'"]);
   });
 
-  test("assumes only the conjuncts in a claim's restsOn, and proves the primed conjuncts first", () => {
+  test("gives a claim only the hypotheses in its `restsOn`, and proves those about the next state first", () => {
     const chain = chainOf(counters, "move", { a: ["c'"], b: ["a"] });
     expect(orderOf(chain)).toEqual(["c", "a", "b", "shifts"]);
     expect(hypothesesOf(chain, "a")).toEqual({ always: ["a", "c'"], ahead: [] });

@@ -6,7 +6,7 @@ import {
 import type { LinearizeLimits } from "../../../specifications/history/linearizability/search.ts";
 import { builtInSpecifications } from "../../../specifications/history/objects/specifications.ts";
 import { judgeHistory } from "../../../verdicts/judge/judge-history.ts";
-import { historyDocumentJson } from "../../histories/histories.ts";
+import { stringifyHistoryDocument } from "../../histories/histories.ts";
 import { type HistoryCheckResult, historyDocument } from "../../histories/history-document.ts";
 import { historyReportText } from "../../histories/history-text.ts";
 import { createTerminalStyler } from "../../text/paint.ts";
@@ -133,14 +133,14 @@ describe("the JSON document of a history's verdict", () => {
     ["unknown", hard, { maxConfigurations: 100 }, "configurations"],
     ["unknown", hard, { maxBytes: 1 }, "memory"],
   ])("keeps to its schema where the verdict is %s", (verdict, events, limits, limit) => {
-    const document = JSON.parse(historyDocumentJson(historyDocument(answerTo(events, limits))));
+    const document = JSON.parse(stringifyHistoryDocument(historyDocument(answerTo(events, limits))));
     expect(schemaErrors("linearize", document)).toBeNull();
     expect(document).toMatchObject({ verdict, limit, history: "h.jsonl" });
   });
 
   test("refers to operations by their position, and keeps large integers exact", () => {
     const document = JSON.parse(
-      historyDocumentJson(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"]))),
+      stringifyHistoryDocument(historyDocument(answerTo([...stale, "3 invoke write 9007199254740993"]))),
     );
     expect(document.operations[4]).toEqual({
       client: "3",

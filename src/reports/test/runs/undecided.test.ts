@@ -95,7 +95,7 @@ describe("a property of final states", () => {
     expect(endless.coverage.events).toEqual({});
   });
 
-  test("gets no remark if some run ends", () => {
+  test("gets no remark that nothing ever ends if some run does end", () => {
     const ending = system({ x: range(0, 1) }, ({ action, atEnd }) => ({
       actions: { go: action({}, (s) => (s.x === 1 ? false : void s.x++)) },
       properties: { end: atEnd((s) => s.x === 1) },

@@ -130,14 +130,14 @@ export function takeSnapshot(
 }
 
 /** Where a part belongs: an array, or something that takes its elements piece by piece as one would. */
-export type SnapshotArraySink = Pick<Part, "BYTES_PER_ELEMENT" | "byteLength" | "set">;
+export type SnapshotRestoreTarget = Pick<Part, "BYTES_PER_ELEMENT" | "byteLength" | "set">;
 
 /** Stands between a file that stores its states in another layout, and the part for the states. */
 export type StateLayoutConverter = (
   memory: SearchMemory,
   states: Part,
   makeRoom: () => boolean,
-) => SnapshotArraySink;
+) => SnapshotRestoreTarget;
 
 /**
  * The arrays of an empty memory that receive the parts of a snapshot. Fill them, then call {@link restoreSnapshot}.
@@ -149,7 +149,7 @@ export function snapshotArraySinks(
   memory: SearchMemory,
   maxBytes: number,
   convertStates: StateLayoutConverter = (_, states) => states,
-): SnapshotArraySink[] {
+): SnapshotRestoreTarget[] {
   const { control, fill, arena, tuples, disk } = memory;
   const { blocks } = header;
   const words = blocks * STATES_PER_BLOCK * memory.kept;

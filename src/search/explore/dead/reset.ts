@@ -2,7 +2,7 @@
 
 import { getOrCreate } from "../../../base/get-or-create.ts";
 import { GeneratedCodeUnit } from "../../../modelling/schema/drafts/code-unit.ts";
-import { applyCodeMapSource, tabulateCodeMap } from "../../../modelling/schema/exchange.ts";
+import { tabulateCodeMap, valueMapLookupSource } from "../../../modelling/schema/exchange.ts";
 import { MutableSetType } from "../../../modelling/schema/types/set.ts";
 import type { Elements } from "../../../modelling/schema/types/set-drafts.ts";
 import type { CompiledDeadValueRule } from "./applied-rules.ts";
@@ -84,7 +84,7 @@ function dropSource(
     const owners = tabulateCodeMap(set.item, (code) => rulesOf(set.item.decode(code)));
     return set.sparse.filterSource(
       address,
-      (code) => `(${applyCodeMapSource(unit, owners, code)} & dead) === 0`,
+      (code) => `(${valueMapLookupSource(unit, owners, code)} & dead) === 0`,
     );
   }
   const drop = (words: Int32Array, dead: number): void =>

@@ -22,8 +22,8 @@ import {
 } from "./table-capacity.ts";
 import {
   hashTagSource,
+  hasWholeStatesInSlots,
   homeSlotSource,
-  isStateStoredInSlot,
   ownerWorkerSource,
   slotFingerprintSource,
   TABLE_SIZE_SOURCE,
@@ -40,7 +40,7 @@ export function rebuildVisitedTable(memory: SearchMemory, maxBytes: number): boo
     advanceVisitedTableSize(memory);
   }
   if (searchMemoryBytesUsed(memory) > maxBytes) return false;
-  enter(memory, isStateStoredInSlot(memory));
+  enter(memory, hasWholeStatesInSlots(memory));
   return true;
 }
 
@@ -51,7 +51,7 @@ export function rebuildVisitedTable(memory: SearchMemory, maxBytes: number): boo
  * @throws RangeError if no table is that large
  */
 export function buildStateIndexTable(memory: SearchMemory): SearchMemory {
-  if (isStateStoredInSlot(memory)) {
+  if (hasWholeStatesInSlots(memory)) {
     clearVisitedTable(memory);
     enter(memory, false);
   }
@@ -88,7 +88,7 @@ function enter(memory: SearchMemory, isInSlot: boolean): void {
       let state = stored.locate(block * ${STATES_PER_BLOCK * kept});
       for (let index = block * ${STATES_PER_BLOCK}, end = index + fill[block]; index < end; index++, state += ${kept}) {
         ${eachWordSource(kept, (i) => `w[${i}] = words[state + ${i}];`)}
-        ${isStateStoredInSlot(memory) ? tinyStateHashTagSource(kept) : hashTagSource(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
+        ${hasWholeStatesInSlots(memory) ? tinyStateHashTagSource(kept) : hashTagSource(Array.from({ length: kept }, (_, i) => `w[${i}]`))}
         let at = ${ownerWorkerSource("tag", workers)} * ${wordsPerTableShare(memory)} + ${homeSlotSource(memory, "tag")};
         while (table[at] !== 0) at += ${slotWords};
         const mark = ${slotFingerprintSource(memory, "tag")};

@@ -27,7 +27,7 @@ import { type SearchMemory, STATES_PER_BLOCK } from "./search-memory.ts";
 import { SpillListFieldOffset } from "./spill-file.ts";
 import {
   hashTagSource,
-  isStateStoredInSlot,
+  hasWholeStatesInSlots,
   sentStateWordsSource,
   tinyStateHashTagSource,
 } from "./visited-table-source.ts";
@@ -260,7 +260,7 @@ export class SearchKernelSource {
   emit(memory: SearchMemory, router?: PartitionRouter): string {
     const { stateMask, canonicalize } = this.#names;
     const words = this.#words;
-    const isInSlot = isStateStoredInSlot(memory);
+    const isInSlot = hasWholeStatesInSlots(memory);
     const isFolded = memory.tuples.length > 0;
     const sent = isInSlot ? ["rest"] : this.kept(memory);
     const recent = isInSlot ? tinySuccessorCacheSource(words) : successorCacheSource(this.#all);
@@ -300,7 +300,7 @@ export class SearchKernelSource {
    */
   identify(memory: SearchMemory): string {
     const folds = memory.tuples.length > 0 ? "const first = fold(); if (first === 0) return;" : "";
-    return isStateStoredInSlot(memory)
+    return hasWholeStatesInSlots(memory)
       ? tinyStateHashTagSource(this.#words)
       : `${folds} ${hashTagSource(this.kept(memory))}`;
   }

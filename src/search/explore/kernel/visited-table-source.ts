@@ -105,7 +105,7 @@ export function writeSlotSource({ slotWords }: SlotLayout): string {
 }
 
 /** Whether a slot holds the whole state. */
-export function isStateStoredInSlot({ slotWords, kept }: SlotLayout): boolean {
+export function hasWholeStatesInSlots({ slotWords, kept }: SlotLayout): boolean {
   return slotWords === 2 && kept <= 2;
 }
 
@@ -122,7 +122,7 @@ const FURTHER = 8;
  * the state, or the `rest` of a tiny one.
  */
 export function wordsPerSentState(layout: SlotLayout): number {
-  return isStateStoredInSlot(layout) ? 2 : layout.kept + 1;
+  return hasWholeStatesInSlots(layout) ? 2 : layout.kept + 1;
 }
 
 /**
@@ -134,7 +134,7 @@ export function sentStateWordsSource(layout: SlotLayout): {
   readonly kept: readonly string[];
 } {
   const { kept } = layout;
-  if (isStateStoredInSlot(layout))
+  if (hasWholeStatesInSlots(layout))
     return { prepare: unmixTiny("mail[e]", "mail[e + 1]"), kept: ["x", "y"].slice(0, kept) };
   return { prepare: "", kept: Array.from({ length: kept }, (_, i) => `mail[e + ${i + 1}]`) };
 }
@@ -152,7 +152,7 @@ export interface VisitedLookUpOptions {
  */
 export function visitedLookUpSource({ memory, dropsFrom }: VisitedLookUpOptions): string {
   const { kept, slotWords } = memory;
-  const isInSlot = isStateStoredInSlot(memory);
+  const isInSlot = hasWholeStatesInSlots(memory);
   const entry = wordsPerSentState(memory);
   const home = (tag: string): string => `share + ${homeSlotSource(memory, tag)}`;
   const isKnown = isInSlot

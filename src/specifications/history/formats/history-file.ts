@@ -110,9 +110,8 @@ export function historyFileLocationAt(
 }
 
 /**
- * Reads a file as EDN if its name or its beginning says so, as a table or Jepsen's log if it has such lines, and otherwise
- * as JSON.
- * @throws HistoryFileError
+ * Reads a file in the first format that its name or its text fits: EDN, JSON, Jepsen's log, or a table.
+ * @throws HistoryFileError, also if none fits
  */
 export function parseHistoryRecords(written: string, file: string): HistoryRecordFile {
   // The readers end lines at LF, so one takes the place of each CR that ends a line alone.

@@ -117,7 +117,7 @@ describe("a prepared start", () => {
     expect((await prepared({ network: "messages", properties })).verdict).toBe("violated");
   });
 
-  test("does not let `symmetric: true` hide a violation after the script treats nodes differently", async () => {
+  test("that gives a request to one node still finds a violation under `symmetric: true`", async () => {
     const options = { timers: { tick: 1 }, request: 1, symmetric: true };
     expect((await prepared({ ...options, script: [["request", 0]] })).verdict).toBe("violated");
   });

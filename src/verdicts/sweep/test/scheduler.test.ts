@@ -103,7 +103,7 @@ test("a novelty search that overruns its time slice is scheduled again later tha
   expect(repeatsAfter(100)).toBe(0);
 });
 
-test("most novelty searches turn off one input that a known violation needs, and keep the other inputs", () => {
+test("a sweep avoids a known violation in most novelty searches, by turning off just one kind of input", () => {
   const swarm = new SwarmScheduler(LIBRARY, "novelty", new Random(1));
   const known = [["crash", "election", "transfer"], ["election", "transfer"], ["election"]];
   const all = Array.from({ length: 400 }, () => valuesOf(swarm.next(known))).filter(
