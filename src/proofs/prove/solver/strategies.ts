@@ -33,6 +33,10 @@ const IN_ORDER = { "smt.case_split": 3, ...depth(5, 8) };
 /** In "for all nodes, for all in its set, …" the outer quantifier has no trigger of its own, but the two together have. */
 const PULLED = { "smt.pull_nested_quantifiers": true };
 
+/** The solver usually ignores the terms of a case that it has not needed, even the witness of a quantifier. */
+const WITH_ALL_TERMS = { "smt.relevancy": 0 };
+
+const withoutOthers = ({ name }: Hypothesis, claim: string): boolean => name === claim || name === "";
 const withoutTree = ({ isMinor, isCostly }: Hypothesis): boolean => !isMinor && !isCostly;
 
 /** Conjuncts about quorums count sets or nest quantifiers. They lead from each round to a node, and from there to more rounds. */
@@ -51,7 +55,7 @@ export const PLAIN_STRATEGY: SolverStrategy = { name: "plain", steps: FEW };
 /** For a whole goal. The first two need few other conjuncts or none, so their answers outlast changes to the rest. */
 export const WHOLE_GOAL_STRATEGIES: readonly SolverStrategy[] = [
   { ...PLAIN_STRATEGY, isForLayers: true },
-  { name: "alone", steps: 30_000, uses: ({ name }, claim) => name === claim || name === "" },
+  { name: "alone", steps: 30_000, uses: withoutOthers },
   PLAIN_STRATEGY,
   // Mostly this is the same query, which is not asked twice.
   { ...PLAIN_STRATEGY, name: "unfolded", unfolds: true },
@@ -80,6 +84,8 @@ export const QUICK_STRATEGIES: readonly SolverStrategy[] = [
   { name: "models", steps: FEW, level: CARDINALITY_FACT_LEVELS.counts, options: { "smt.mbqi": true } },
   // For quorums that only the conjuncts mention, as in "each decided value has one".
   { name: "sets", steps: FEW, marks: "sets", options: depth(10), uses: withoutTree },
+  // For goals that have one quantifier both affirmed and denied, as after `if (!xs.some(…)) continue`.
+  { name: "alone, all terms", steps: FEW / 3, options: WITH_ALL_TERMS, uses: withoutOthers },
 ];
 
 export const THOROUGH_STRATEGIES: readonly SolverStrategy[] = [

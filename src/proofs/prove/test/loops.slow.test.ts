@@ -1,12 +1,15 @@
 /** Loops as people write them: each is read exactly, and the solver learns enough to prove what it is for. */
 
 import { expect, test } from "vitest";
+import { withInvariant } from "../../../../models/proofs/with-invariant.ts";
 import { instantiate } from "../../../modelling/model/instance.ts";
 import { sampleOf } from "../../../test/fixtures/tiers.ts";
 import { TranslationCheck } from "../check/translation-check.ts";
+import { dischargeObligation } from "../solver/discharge.ts";
 import type { SolverQueryRunner } from "../solver/queries.ts";
 import { QUICK_STRATEGIES } from "../solver/strategies.ts";
-import { ParameterizedModelTranslation } from "../stages/all-sizes.ts";
+import { ParameterizedModelTranslation, translateModelForProof } from "../stages/all-sizes.ts";
+import { noHazardGoal } from "../values/execution.ts";
 import { settingOf } from "./fixtures/checked.ts";
 import { sourceOf } from "./fixtures/false-models.ts";
 import { modelFrom } from "./fixtures/random-program.ts";
@@ -200,6 +203,18 @@ test.for(sampleOf(Object.entries(LOOPS), 4))("the solver proves the loop: %s", (
     expect(all.open.map(({ name }) => name)).toEqual([]);
   }),
 );
+
+// The conjuncts do not matter here, and the strategies that use them lose their way.
+test("the solver shows that the commit loop of Vertical Paxos raises its own end only where it stops", () =>
+  withQueries(async (queries) => {
+    const instance = instantiate(withInvariant("vertical-paxos"));
+    const { obligations } = translateModelForProof(instance.model, settingOf(instance));
+    const runs = obligations.ofStep("accept", obligations.properties)[0]!;
+    const hazards = runs.hazards.filter(({ message }) => message.includes("the end of this loop"));
+    expect(hazards).toHaveLength(1);
+    const obligation = { ...runs, goal: noHazardGoal(hazards) };
+    expect((await dischargeObligation(obligation, QUICK_STRATEGIES, queries)).isProved).toBe(true);
+  }));
 
 // No trigger leads the solver to see that the array has no holes. Whether it proves that depends on its version and seed.
 test("a loop that merges logs by position is read exactly", () =>
