@@ -11,6 +11,8 @@ if (process.argv[2] !== "linearize") {
   setFlagsFromString(`--max-inlined-bytecode-size-cumulative=${process.argv[2] === "prove" ? 200 : 2000}`);
   // A new thread would otherwise collect its whole heap as soon as it has loaded the engine, and find almost no garbage.
   setFlagsFromString("--initial-old-space-size=64");
+  // That comes too late for this thread. Each collection of young objects brings its first full one nearer, so let there be fewer.
+  setFlagsFromString("--semi-space-growth-factor=4");
 }
 if (process.argv[2] === "prove") {
   // The solver's thread sets this. If that changed it, the engine's compiled code would no longer fit.
