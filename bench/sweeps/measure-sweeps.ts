@@ -3,6 +3,7 @@
  * as it comes, and a table follows.
  */
 
+import { execFileSync } from "node:child_process";
 import {
   cpSync,
   mkdirSync,
@@ -129,11 +130,15 @@ async function secondsUntilFound(
     measureTree([process.execPath, `${build}bin/muchado.js`, ...words, ...common], EXIT_CODES);
   // The build of a harness is not measured.
   if (round === 1 && defect.group !== "model") await run("check", "--max-states", "1");
-  // The sweep of an older commit may take no seed.
-  const seed = build === root ? ["--seed", String(round)] : [];
+  const seed = takesSeed(build, command) ? ["--seed", String(round)] : [];
   const { cpuSeconds, output } = await run(command, "--max-seconds", values.seconds, ...seed);
   const [{ verdict }] = (JSON.parse(output) as { runs: [{ verdict: string }] }).runs;
   return verdict === "violated" ? cpuSeconds : Infinity;
+}
+
+/** The sweep of an early commit takes none. */
+function takesSeed(build: string, command: string): boolean {
+  return execFileSync(process.execPath, [`${build}bin/muchado.js`, command, "--help"]).includes("--seed");
 }
 
 function secondsText(seconds: number): string {
