@@ -27,6 +27,8 @@ interface Contender {
   readonly name: string;
   readonly build: string;
   readonly command: "sweep" | "simulate";
+  /** The sweep of an early commit takes none. */
+  readonly takesSeed: boolean;
 }
 
 interface Result {
@@ -53,10 +55,9 @@ const { values } = parseArgs({
   },
 });
 
-const contenders: Contender[] = [{ name: "sweep", build: root, command: "sweep" }];
-if (values.against)
-  contenders.push({ name: values.against, build: buildOf(values.against, say), command: "sweep" });
-if (values.simulate) contenders.push({ name: "simulate", build: root, command: "simulate" });
+const contenders = [contenderOf("sweep", root, "sweep")];
+if (values.against) contenders.push(contenderOf(values.against, buildOf(values.against, say), "sweep"));
+if (values.simulate) contenders.push(contenderOf("simulate", root, "simulate"));
 
 const workspace = mkdtempSync(join(tmpdir(), "muchado-sweeps-"));
 try {
@@ -71,6 +72,11 @@ try {
   printTable(results);
 } finally {
   rmSync(workspace, { recursive: true, force: true });
+}
+
+function contenderOf(name: string, build: string, command: Contender["command"]): Contender {
+  const help = execFileSync(process.execPath, [`${build}bin/muchado.js`, command, "--help"]);
+  return { name, build, command, takesSeed: help.includes("--seed") };
 }
 
 function sample(all: readonly Defect[]): Defect[] {
@@ -121,7 +127,7 @@ async function measureDefect(defect: Defect, libraries: readonly string[]): Prom
 
 async function secondsUntilFound(
   defect: Defect,
-  { build, command }: Contender,
+  { build, command, takesSeed }: Contender,
   libraries: string,
   round: number,
 ): Promise<number> {
@@ -130,15 +136,10 @@ async function secondsUntilFound(
     measureTree([process.execPath, `${build}bin/muchado.js`, ...words, ...common], EXIT_CODES);
   // The build of a harness is not measured.
   if (round === 1 && defect.group !== "model") await run("check", "--max-states", "1");
-  const seed = takesSeed(build, command) ? ["--seed", String(round)] : [];
+  const seed = takesSeed ? ["--seed", String(round)] : [];
   const { cpuSeconds, output } = await run(command, "--max-seconds", values.seconds, ...seed);
   const [{ verdict }] = (JSON.parse(output) as { runs: [{ verdict: string }] }).runs;
   return verdict === "violated" ? cpuSeconds : Infinity;
-}
-
-/** The sweep of an early commit takes none. */
-function takesSeed(build: string, command: string): boolean {
-  return execFileSync(process.execPath, [`${build}bin/muchado.js`, command, "--help"]).includes("--seed");
 }
 
 function secondsText(seconds: number): string {
