@@ -4,15 +4,18 @@ import { root } from "./contenders.ts";
 import { measure } from "./measure.ts";
 import { table, whole, writeFigures } from "./report.ts";
 
-/** Most sizes are chosen so that the plain search ends soon after its head start, where `all` loses most. */
+/** `all` loses most once the plain search outlasts its head start. The larger sizes do so on a fast processor too. */
 const targets = [
   "raft",
   "raft entries=2",
   "filter-lock",
   "termination",
   "termination nodes=9",
+  "termination nodes=10",
   "transfers",
+  "transfers accounts=5",
   "sliding-window packets=55 capacity=6",
+  "sliding-window packets=55 capacity=7",
   "cache-coherence",
 ];
 
